@@ -21,7 +21,7 @@
 //! # The map
 //!
 //! This crate is a facade, and the command line. The code is in the crates `switchyard-NAME`, in the folders `core/NAME`, so that the
-//! compiler enforces the layers and an edit is tested by its own crate. Each re-exports the crates below it. Only the paths of the
+//! compiler enforces the layers and an edit is tested by its own crate. An import names the crate that it is from. Only the paths of the
 //! facade are stable; an item with `#[doc(hidden)]` is public only because it crosses a crate.
 //!
 //! ```text
@@ -52,14 +52,14 @@
 //! `ENTRY` and the trait's methods, and add its `mod` line and its place in the family's table; choosers, `switchyard
 //! list`, scenario reading, the schema and the tests take it from there.
 
-pub use switchyard_laboratory::lab;
+pub use switchyard_laboratory as lab;
 pub use switchyard_playground::{
     admit, balance, batch, builtin, causality, check, class, clock, cluster, consensus, cost, detect, dist, exercise,
     expect, export, failure, graph, guard, heal, hint, homework, ids, import, jobs, kube, ledger, link, markup,
     optimize, partition, pending, place, policy, predicate, predict, progress, queue, race, retry, rng, scale,
     scenario, session, standby, stats, subject, swarm, trace, view, world,
 };
-pub use switchyard_solve::solve;
+pub use switchyard_solve as solve;
 
 /// Scripted policies. With the feature `script`, a program calls `install` once to run them.
 pub mod script {

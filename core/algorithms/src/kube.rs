@@ -6,7 +6,7 @@
 //! integers that are divided downwards, and doubles only where upstream has them.
 //!
 //! ```
-//! # use switchyard_algorithms as switchyard;
+//! # mod switchyard { pub use switchyard_algorithms::kube; }
 //! use switchyard::kube::{Container, Node, PodTemplate, Scheduler};
 //!
 //! let mut scheduler = Scheduler::default();

@@ -3,8 +3,6 @@
 //! It must not know policies, or simulated time passing.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 
-pub use switchyard_base::*;
-
 pub mod optimize;
 pub mod kube;
 

@@ -1,11 +1,305 @@
-//! Scenarios from other programs' files: tables, logs, graphs, Compose files and manifests.
+//! Files of other formats, read into scenarios.
+//!
+//! Each format is one file here: text in, [`Imported`] out, with a note on each thing that the scenario cannot
+//! express. [`open`] looks at a file's name and content and takes scenarios too, so that every entry point
+//! (command line, file picker, drag and drop) opens the same files.
+//!
+//! The key of a sweep hashes the imported scenario with its summary, so a reworded summary separates a sweep from
+//! its stored trials.
 //!
 //! It must not know the world.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 
-pub use switchyard_scenario::*;
+mod assumed;
+mod compose;
+mod csv;
+mod dot;
+mod encoding;
+mod gzip;
+mod incoming;
+#[doc(hidden)]
+pub mod kubernetes;
+mod placed;
+#[doc(hidden)]
+pub mod quantity;
+mod several;
+mod swf;
+pub mod table;
+#[doc(hidden)]
+pub mod tree;
+mod wfcommons;
 
-pub mod import;
+use std::borrow::Cow;
+use switchyard_base::yaml;
+use switchyard_scenario::{Scenario, ScenarioError, TEXT_LIMIT, mended, unfenced};
+use table::{ColumnMap, TableError};
+
+pub use incoming::{Incoming, open_long_scenario};
+pub use several::open_several;
+
+/// What was read from a file.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Imported {
+    /// The scenario, ready to run.
+    pub scenario: Scenario,
+    /// What of the file is not in the scenario: one sentence each, and in the scenario's notes too.
+    pub ignored: Vec<String>,
+}
+
+/// A format that can be read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// A scenario in YAML or JSON.
+    Scenario,
+    /// Standard Workload Format 2.2 of the Parallel Workloads Archive.
+    Swf,
+    /// Comma-separated values with a header row.
+    Csv,
+    /// The services of a Compose file.
+    Compose,
+    /// Kubernetes manifests.
+    Kubernetes,
+    /// A workflow in WfCommons' format.
+    Wfcommons,
+    /// A graph in DOT.
+    Dot,
+    /// A graph in DOT whose arrows mean "depends on", whatever wrote it.
+    Dependencies,
+}
+
+/// The formats with their names on the command line and their files' usual endings.
+pub const FORMATS: &[(&str, Format, &[&str])] = &[
+    ("scenario", Format::Scenario, &["yaml", "yml", "json"]),
+    ("swf", Format::Swf, &["swf"]),
+    ("csv", Format::Csv, &["csv", "tsv"]),
+    ("compose", Format::Compose, &["compose.yaml", "compose.yml"]),
+    ("kubernetes", Format::Kubernetes, &["k8s.yaml", "k8s.yml"]),
+    ("wfcommons", Format::Wfcommons, &["wf.json"]),
+    ("dot", Format::Dot, &["dot", "gv"]),
+];
+
+/// Gives the bytes of another file, by its path from the folder of the file that is read; `None` where there is none.
+pub type Beside<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
+
+/// Reads a file of any known format: by the ending of its name, or else by what stands in it.
+///
+/// # Errors
+/// Whatever is wrong with the file, at its place; or, for a file that is of none of these formats, what it looks like.
+pub fn open(name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
+    open_beside(None, name, bytes, &|_| None)
+}
+
+/// The same for a file that may name others, as Compose files do; its format is told when none is given.
+///
+/// # Errors
+/// As for [`open`].
+pub fn open_beside(
+    format: Option<Format>,
+    name: &str,
+    bytes: &[u8],
+    beside: Beside,
+) -> Result<Imported, ScenarioError> {
+    let incoming = Incoming::new(bytes).map_err(incoming::fault)?;
+    if let Some(format) = incoming.log(format, name) {
+        incoming::check_unpacked(bytes)?;
+        return open_log(format, name, incoming);
+    }
+    let bytes = incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(incoming::fault)?;
+    let text = text(&bytes)?;
+    let format = format.or_else(|| format_of(name, &text)).ok_or_else(|| {
+        ScenarioError::whole(
+            "this is neither a scenario (YAML or JSON), nor a workload in SWF or CSV, a Compose file, a Kubernetes \
+             manifest, a WfCommons workflow or a DOT graph",
+        )
+    })?;
+    read(format, name, &text, beside)
+}
+
+/// Reads a log as it comes, however long it is. Its format is what [`Incoming::log`] says.
+///
+/// # Errors
+/// As for [`open`].
+pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Imported, ScenarioError> {
+    Ok(open_rows(format, name, incoming, &ColumnMap::default())?)
+}
+
+/// The same, where `map` says which heading of a table is which column, and the error names a missing one.
+#[doc(hidden)]
+pub fn open_rows(format: Format, name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Imported, TableError> {
+    if format != Format::Csv {
+        return Ok(finish(format, "", swf::read(title(name), &mut incoming.lines())?)?);
+    }
+    // How its numbers are written is told by the whole table.
+    let bytes = incoming.bytes(usize::MAX).map_err(incoming::fault)?;
+    let imported = csv::read(title(name), &decoded(&bytes)?, map)?;
+    drop(bytes);
+    Ok(finish(Format::Csv, "", imported)?)
+}
+
+/// The same for a table in memory.
+#[doc(hidden)]
+pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Imported, ScenarioError> {
+    incoming::check_unpacked(bytes)?;
+    Ok(open_rows(Format::Csv, name, Incoming::new(bytes).map_err(incoming::fault)?, map)?)
+}
+
+/// The format of a file: by the ending of its name, or else by what stands in it.
+#[must_use]
+pub fn format_of(name: &str, text: &str) -> Option<Format> {
+    match by_ending(name).or_else(|| by_content(text)) {
+        Some(Format::Scenario) => Some(by_keys(text)),
+        format => format,
+    }
+}
+
+/// Which of the formats in YAML or JSON a text is of, by the keys that it begins with.
+fn by_keys(text: &str) -> Format {
+    if kubernetes::begins(text) {
+        return Format::Kubernetes;
+    }
+    let keys = yaml::top_keys(text);
+    let has = |key: &str| keys.iter().any(|known| known == key);
+    match () {
+        () if has("kind") || has("apiVersion") => Format::Kubernetes,
+        () if has("workflow") => Format::Wfcommons,
+        () if compose::is_one(&keys, text) => Format::Compose,
+        () if kubernetes::claims(text, &keys) => Format::Kubernetes,
+        () => Format::Scenario,
+    }
+}
+
+/// Reads a file of a known format.
+///
+/// # Errors
+/// Whatever is wrong with the file, at its place.
+pub fn open_as(format: Format, name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
+    open_beside(Some(format), name, bytes, &|_| None)
+}
+
+fn read(format: Format, name: &str, text: &str, beside: Beside) -> Result<Imported, ScenarioError> {
+    let title = title(name);
+    let in_yaml = matches!(format, Format::Compose | Format::Kubernetes | Format::Wfcommons);
+    let text = &*if in_yaml { mended(text) } else { Cow::Borrowed(text) };
+    let imported = match format {
+        Format::Scenario => return Scenario::parse(text).map(|scenario| Imported { scenario, ignored: Vec::new() }),
+        Format::Swf => swf::read(title, &mut text.as_bytes())?,
+        Format::Csv => csv::read(title, text, &ColumnMap::default())?,
+        Format::Compose => compose::read_file(title, text, beside)?,
+        Format::Kubernetes => kubernetes::read_file(title, text)?,
+        Format::Wfcommons => wfcommons::read_file(title, text)?,
+        Format::Dot => dot::read_file(title, text, None)?,
+        Format::Dependencies => dot::read_file(title, text, Some(dot::Arrows::DependsOn))?,
+    };
+    finish(format, text, imported)
+}
+
+fn title(name: &str) -> &str {
+    name.rsplit(['/', '\\']).next().unwrap_or(name)
+}
+
+fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, ScenarioError> {
+    let Imported { mut scenario, ignored } = imported;
+    scenario.notes.extend(ignored.iter().cloned());
+    scenario.check().map_err(|problem| placed::placed(format, text, &scenario, problem))?;
+    Ok(Imported { scenario, ignored })
+}
+
+/// The text of a file that is not too long and not binary, in the encodings that programs save text in: UTF-8, UTF-16 and
+/// Windows-1252.
+///
+/// # Errors
+/// What the bytes look like instead.
+pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
+    if bytes.len() > TEXT_LIMIT {
+        let (has, takes) = (bytes.len().div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
+        return Err(ScenarioError::whole(format!("the file has {has} MB: expected at most {takes} MB")));
+    }
+    decoded(bytes)
+}
+
+/// The text of a file, or of some whole lines of it.
+#[doc(hidden)]
+pub fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
+    if let Some(what) = no_text(bytes) {
+        return Err(ScenarioError::whole(format!("the file is {what}")));
+    }
+    // DOS ended its texts with this character.
+    let bytes = bytes.strip_suffix(b"\x1a").unwrap_or(bytes);
+    let Some(text) = encoding::decode(bytes) else {
+        return Err(ScenarioError::whole(
+            "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
+        ));
+    };
+    let control = |byte: u8| byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c') || byte == 0x7f;
+    match text.bytes().position(control) {
+        Some(place) => {
+            let byte = text.as_bytes()[place];
+            let message =
+                format!("a text was expected, and the byte here is 0x{byte:02x}: this looks like binary data");
+            let (line, column) = place_of(&text[..place]);
+            Err(ScenarioError { line, column, ..ScenarioError::whole(message) })
+        }
+        None if text.trim_start().starts_with("```") => Ok(Cow::Owned(unfenced(&text).into_owned())),
+        None => Ok(text),
+    }
+}
+
+/// What a file is that people take for a text, and what to do with it.
+fn no_text(bytes: &[u8]) -> Option<&'static str> {
+    let head = &bytes[..bytes.len().min(4_000)];
+    let has = |name: &[u8]| head.windows(name.len()).any(|part| part == name);
+    const KNOWN: [(&[u8], &str); 4] = [
+        (b"\x1f\x8b", "packed by gzip: unpack it first"),
+        (b"\xd0\xcf\x11\xe0", "an office document: save it as CSV"),
+        (b"%PDF", "a PDF: copy its table into a text"),
+        (b"PK\x03\x04", "a zip archive: unpack it first"),
+    ];
+    if head.starts_with(b"PK") && (has(b"xl/") || has(b"opendocument.spreadsheet")) {
+        return Some("a spreadsheet: save it as CSV");
+    }
+    KNOWN.iter().find(|(magic, _)| head.starts_with(magic)).map(|(_, what)| *what)
+}
+
+/// The line and the column of what follows `before`.
+fn place_of(before: &str) -> (u32, u32) {
+    let line = before.rsplit('\n').next().unwrap_or_default();
+    (before.matches('\n').count() as u32 + 1, line.chars().count() as u32 + 1)
+}
+
+fn by_ending(name: &str) -> Option<Format> {
+    let name = name.to_ascii_lowercase();
+    let name = name.strip_suffix(".gz").unwrap_or(&name);
+    let ends = |ending: &&str| name.strip_suffix(*ending).is_some_and(|rest| rest.ends_with('.'));
+    FORMATS.iter().find(|(.., endings)| endings.iter().any(ends)).map(|(_, format, _)| *format)
+}
+
+fn by_content(text: &str) -> Option<Format> {
+    let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
+    if first.starts_with(';') || (first.split_whitespace().count() == 18 && first.split_whitespace().all(is_number)) {
+        return Some(Format::Swf);
+    }
+    let word = first.split(|c: char| !c.is_ascii_alphabetic()).next().unwrap_or_default();
+    if ["digraph", "strict", "graph"].contains(&word) || first.starts_with("//") || first.starts_with("/*") {
+        return Some(Format::Dot);
+    }
+    // Before scenarios: a title above a table may have a colon.
+    if table::is_table(text, false) || table::resembles_table(text) {
+        return Some(Format::Csv);
+    }
+    if first.starts_with('{') || first.contains(':') || first == "---" {
+        return Some(Format::Scenario);
+    }
+    table::is_table(text, true).then_some(Format::Csv)
+}
+
+fn is_number(word: &str) -> bool {
+    word.parse::<f64>().is_ok()
+}
+
+/// `1 task`, `2 tasks`.
+fn counted(count: usize, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}
 
 #[cfg(all(test, target_arch = "wasm32"))]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -1,11 +1,73 @@
-//! Stores with their histories, protocols step by step, and searches for counterexamples.
+//! The laboratory: small systems whose safety properties are checked, and searches for counterexamples.
+//!
+//! ```
+//! # mod switchyard { pub use switchyard_laboratory as lab; }
+//! use switchyard::lab::Subject;
+//!
+//! let subject = Subject::open("{version: 1, schedule: {control: {paxos: {mistake: own_value}}}}").unwrap();
+//! let found = subject.hunt("a property is violated", 0..1_000, &mut |_| true).unwrap().unwrap();
+//! let again = Subject::open(&found.link).unwrap().recording().unwrap().unwrap();
+//! assert!(again.broken.is_some());
+//! ```
+//!
+//! The modules in the order of import:
+//!
+//! | module | what it is |
+//! | --- | --- |
+//! | `guarantee`, `condition` | safety and liveness properties; what a search looks for |
+//! | `report` | the results of searches |
+//! | `shrink` | delta debugging |
+//! | `setting` | other parameters for a protocol, and what a verdict says about them |
+//! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
+//! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
+//! | `model` | two-phase commit and Paxos as the textbooks have them |
+//! | `timed` | the event queue and the timers of the next three |
+//! | [`store`] | a replicated store with clients, locks and recipes, in time |
+//! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
+//! | `workbench` | other people's programs as nodes, under the workloads and rules of Maelstrom |
+//! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
+//! | `hunt` | which run each seed of a hunt stands for |
+//! | `subject` | the one interface to all of them |
 //!
 //! It must not know importers.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 
-pub use switchyard_session::*;
+mod guarantee;
+mod condition;
+mod report;
+mod shrink;
+mod setting;
+pub mod storm;
+mod script;
+mod replicas;
+mod walk;
+mod schedule;
+mod model;
+mod timed;
+pub mod store;
+pub mod threat;
+// Public for the command line; it is not a stable interface.
+#[doc(hidden)]
+pub mod workbench;
+mod experiment;
+mod builtin;
+mod hunt;
+mod subject;
 
-pub mod lab;
+pub use builtin::{Builtin, Group, builtins};
+pub use experiment::Experiment;
+pub use model::Textbook;
+pub use replicas::Step;
+pub use report::{About, Counterexample, Counterexample as Catch};
+pub use schedule::Schedule;
+pub use subject::Subject;
+pub use switchyard_diagram::{Exploration, Outcome};
+pub use switchyard_explore::{Limits, Progress};
+
+/// Why there are no futures to sample.
+fn never(condition: &str) -> String {
+    format!("{:?} does not happen in this run: hunt for one in which it does", switchyard_base::hint::short(condition))
+}
 
 #[cfg(all(test, target_arch = "wasm32"))]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -6,11 +6,11 @@
 mod pasted;
 mod report;
 
-use crate::exercise::{self, Assignment, Refused, Replayed, name_in, puzzle};
-use crate::hint::short;
 use crate::markup::Lang;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::hint::short;
+use switchyard_session::exercise::{self, Assignment, Refused, Replayed, name_in, puzzle};
 
 /// The longest text, in bytes, and the most entries in it.
 const TEXT_MAX: usize = 4_000_000;

@@ -5,7 +5,7 @@
 //! version, and more students only add sheets: a teacher prints the answers weeks after the sheets.
 //!
 //! ```
-//! # use switchyard_playground as switchyard;
+//! # mod switchyard { pub use switchyard_playground::homework; }
 //! use switchyard::homework::{Homework, HomeworkOptions};
 //!
 //! let mut options = HomeworkOptions::default();
@@ -19,14 +19,14 @@ mod method;
 mod paper;
 mod walk;
 
-use crate::clock::Duration;
-use crate::hint::short;
 use crate::jobs::table::{self, Column, Fault};
 use crate::jobs::{Job, Rules, Schedule, Times};
 use crate::markup::{Lang, Markup};
 use method::Method;
 use serde::Deserialize;
 use serde_json::{Value, json};
+use switchyard_base::clock::Duration;
+use switchyard_base::hint::short;
 use walk::Walk;
 
 /// The style sheet of the pages.

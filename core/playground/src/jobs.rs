@@ -8,14 +8,14 @@
 
 pub mod table;
 
-use crate::clock::{Duration, Time};
-use crate::ids::TaskId;
-use crate::order::Sort as _;
-use crate::policy::{Policy, Value};
-use crate::queue::QueuePolicy;
-use crate::scenario::{NodeSpec, Policies, Problem, Scenario, Source, TaskSpec, VERSION};
-use crate::session::Session;
-use crate::view::Stretch;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::order::Sort as _;
+use switchyard_base::policy::{Policy, Value};
+use switchyard_policies::queue::QueuePolicy;
+use switchyard_scenario::{NodeSpec, Policies, Problem, Scenario, Source, TaskSpec, VERSION};
+use switchyard_session::session::Session;
+use switchyard_world::view::Stretch;
 
 /// The most jobs of a plan.
 pub const JOBS_MAX: usize = 200;

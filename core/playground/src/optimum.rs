@@ -4,7 +4,7 @@
 //! The best order of a subset depends on what follows it: one order ends earlier, another has waited less. Each subset
 //! therefore keeps its Pareto front of both. Unlike any queue discipline, the result knows the future and may idle.
 
-use crate::clock::{Duration, Time};
+use switchyard_base::clock::{Duration, Time};
 
 /// The most jobs: 4,096 subsets take a few milliseconds.
 pub const JOBS_MAX: usize = 12;

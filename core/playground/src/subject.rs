@@ -1,7 +1,7 @@
 //! The subject of a scenario, which chooses its picture. It follows from what the scenario contains, so every file has one.
 
-use crate::consensus::ControlPolicy;
-use crate::scenario::{Binding, Input, Scenario};
+use switchyard_consensus::ControlPolicy;
+use switchyard_scenario::{Binding, Input, Scenario};
 
 /// What a scenario is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -14,10 +14,10 @@ pub mod red;
 mod codel;
 mod priority_shedding;
 
-use crate::clock::{Duration, Time};
-use crate::failure::Failure;
-use crate::policy::{Entry, Family, Param};
 use dyn_clone::DynClone;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Family, Param};
 
 /// An attempt at the gateway.
 #[derive(Clone, Copy, Debug, Default)]

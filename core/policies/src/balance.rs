@@ -49,15 +49,15 @@ mod drive;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod growth;
 
-use crate::candidate::{Candidate, Verdict, Who};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, RegionId, Resources, TaskId};
-use crate::policy::script::Scripted;
-use crate::policy::{Entry, Family, Policy};
 use crate::queue::Item;
-use crate::rng::Rng;
 use std::fmt;
 use std::sync::Arc;
+use switchyard_base::candidate::{Candidate, Verdict, Who};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
+use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::rng::Rng;
 
 /// A node as the dispatcher knows it from the ledger.
 #[derive(Clone, Debug, PartialEq)]

@@ -12,11 +12,11 @@ pub mod swim;
 #[doc(hidden)]
 pub mod gossip;
 
-use crate::clock::{Duration, Time};
-use crate::policy::{Entry, Family, Param, Policy};
-use crate::rng::Rng;
 use dyn_clone::DynClone;
 use swim::Status;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::{Entry, Family, Param, Policy};
+use switchyard_base::rng::Rng;
 
 /// A failure detector.
 #[derive(Clone)]

@@ -17,11 +17,11 @@ mod aimd;
 pub mod gradient;
 mod backpressure;
 
-use crate::clock::{Duration, Time};
-use crate::failure::Failure;
-use crate::policy::{Entry, Family};
 use dyn_clone::DynClone;
 use serde::Serialize;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Family};
 
 /// An attempt that a client is about to send.
 #[derive(Clone, Copy, Debug, Default)]

@@ -17,11 +17,11 @@ mod canary;
 
 mod ejection;
 
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, TaskId};
-use crate::policy::{Entry, Family};
 use dyn_clone::DynClone;
 use serde::Serialize;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::policy::{Entry, Family};
 
 /// What a rule hears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

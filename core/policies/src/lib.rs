@@ -3,8 +3,6 @@
 //! It must not know traces, scenarios or the world.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 
-pub use switchyard_algorithms::*;
-
 pub mod retry;
 pub mod guard;
 pub mod admit;

@@ -17,8 +17,8 @@ pub mod moved;
 use crate::balance::circle::turn;
 use crate::balance::jump_hash::jump;
 use crate::balance::ring::{Point, Ring};
-use crate::ids::NodeId;
 use serde::{Deserialize, Serialize};
+use switchyard_base::ids::NodeId;
 use xxhash_rust::xxh64::xxh64;
 
 /// How often `jump` hashes again for a further replica before it takes the next buckets.

@@ -33,13 +33,13 @@ mod opening;
 mod pack;
 
 pub use crate::balance::{Context, NodeState, Request};
-use crate::clock::Duration;
-use crate::graph::Graph;
-use crate::ids::{NodeId, Resources};
-use crate::kube::Profile;
-use crate::policy::script::Scripted;
-use crate::policy::{Entry, Family, Policy};
 use crate::queue::Item;
+use switchyard_algorithms::kube::Profile;
+use switchyard_base::clock::Duration;
+use switchyard_base::graph::Graph;
+use switchyard_base::ids::{NodeId, Resources};
+use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::{Entry, Family, Policy};
 
 /// What a placement rule decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -17,9 +17,9 @@ mod each;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod growth;
 
-use crate::clock::{Duration, LONGEST};
-use crate::ids::{ClassId, Resources, TenantId};
-use crate::policy::{Entry, Family, Policy};
+use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::ids::{ClassId, Resources, TenantId};
+use switchyard_base::policy::{Entry, Family, Policy};
 
 /// What is known of a task before it runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

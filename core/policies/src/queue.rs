@@ -47,12 +47,12 @@ mod one_worker;
 
 pub use levels::level_of;
 
-use crate::candidate::{CANDIDATES, Candidate, Verdict};
-use crate::clock::{Duration, Time};
-use crate::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
-use crate::policy::script::Scripted;
-use crate::policy::{Entry, Family, Policy};
-use crate::rng::Rng;
+use switchyard_base::candidate::{CANDIDATES, Candidate, Verdict};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
+use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_base::rng::Rng;
 
 /// A task as a queue sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

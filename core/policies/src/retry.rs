@@ -11,9 +11,9 @@ mod equal_jitter;
 mod decorrelated_jitter;
 mod hedge;
 
-use crate::clock::Duration;
-use crate::policy::script::Scripted;
-use crate::policy::{Entry, Family, Param, Policy, Values};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::{Entry, Family, Param, Policy, Values};
 
 /// When a client tries again. Times are microseconds, not rounded.
 #[derive(Clone, Copy, Debug)]

@@ -1,4 +1,4 @@
-//! Rules by which a cluster grows and shrinks, beside the horizontal autoscaler's in [`crate::kube::hpa`].
+//! Rules by which a cluster grows and shrinks, beside the horizontal autoscaler's in [`switchyard_algorithms::kube::hpa`].
 //!
 //! | module | decides |
 //! | --- | --- |

@@ -35,17 +35,17 @@ pub mod retry;
 #[doc(hidden)]
 pub mod autoscaler;
 
-pub use crate::interpreter::{Fault, Slider};
-pub use crate::policy::script::{INDEX, KEY, Script};
 pub use examples::Example;
 pub use names::Name;
 pub use role::Role;
+pub use switchyard_base::interpreter::{Fault, Slider};
+pub use switchyard_base::policy::script::{INDEX, KEY, Script};
 #[doc(hidden)]
 pub use unused::unused;
 
-use crate::clock::Time;
-use crate::policy::{Entry, Measure};
 use std::fmt;
+use switchyard_base::clock::Time;
+use switchyard_base::policy::{Entry, Measure};
 
 /// Scores in a trace are whole numbers: those of a script are millionths.
 const SCALE: f64 = 1e6;

@@ -7,8 +7,8 @@ mod active_active;
 
 pub mod markov;
 
-use crate::clock::{Duration, Time};
-use crate::policy::{Entry, Family, Param, Policy};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::{Entry, Family, Param, Policy};
 
 /// A kind of spare. The default is a hot one that takes over at once.
 #[derive(Clone, Copy, Debug, PartialEq)]

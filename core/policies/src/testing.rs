@@ -1,8 +1,8 @@
 //! Policies for tests.
 
-use crate::policy::{Family, Policy};
-use crate::yaml::{Reader, parse};
 use serde::Deserialize as _;
+use switchyard_base::policy::{Family, Policy};
+use switchyard_base::yaml::{Reader, parse};
 
 /// A policy as a scenario writes it.
 pub(crate) fn built<F: Family>(text: &str) -> Box<F::Object> {

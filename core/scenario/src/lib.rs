@@ -1,11 +1,643 @@
-//! The scenario format, with its checks and its schema.
+//! The scenario format: everything that determines a run.
+//!
+//! Scenarios are YAML (JSON is YAML too). These types define the format; `scenario/read.rs` parses it and
+//! `scenario/check.rs` validates it. Quantities are in the scenario's units (seconds, CPU cores), which the world converts
+//! to integers.
+//!
+//! Doc comments of these types become the JSON Schema's descriptions and the manual's reference of fields. Each names the
+//! unit of a plain number and has no Rust links; where the schema has no default for an optional field, it ends with one.
 //!
 //! It must not know how a scenario runs, or any other format.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 
-pub use switchyard_trace::*;
+mod batch;
+mod bounds;
+mod check;
+mod compare;
+#[doc(hidden)]
+pub mod constraints;
+mod disks;
+mod elastic;
+mod faults;
+mod figure;
+mod mend;
+mod input;
+mod label;
+mod names;
+mod notes;
+mod policies;
+mod read;
+mod resilience;
+#[cfg(feature = "schema")]
+mod schema;
+mod scripts;
+mod service;
+mod shared;
+mod step;
+mod steps;
+mod write;
 
-pub mod scenario;
+pub use batch::{Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, GangAdmission, Speculation, Stragglers};
+#[doc(hidden)]
+pub use check::Setting;
+pub use check::{CONTAINERS, DATA_NODES, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
+pub use compare::Compare;
+pub use disks::Disks;
+pub use elastic::{
+    Autoscale, Data, Horizontal, NodeScaling, Pace, PacePolicy, PaceSelect, Pool, Predictive, ScaleMetric, Scheduled,
+    Spot,
+};
+pub use faults::{FaultRates, Faults};
+pub use figure::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
+pub use input::{
+    ALL, All, CLIENT, CONTROL, ChangeWay, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay, Rollout, Slow,
+    Step, Way,
+};
+#[doc(hidden)]
+pub use label::Label;
+#[doc(hidden)]
+pub use mend::{mended, unfenced};
+pub use notes::Note;
+pub use policies::Policies;
+#[doc(hidden)]
+pub use read::checked;
+pub use read::{ScenarioError, TEXT_LIMIT, from_text};
+pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, Spell};
+#[cfg(feature = "schema")]
+pub use schema::schema;
+#[doc(hidden)]
+pub use service::is_default;
+pub use service::{
+    Affinity, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, HOSTNAME, Health, Image, Match,
+    NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy, Operator, PodAffinity, PodPreference, PodTerm,
+    Portion, REGION, Restart, RestartPolicy, ServiceKind, ServiceSpec, Spread, Taint, TaintEffect, Toleration,
+    TolerationOperator, Unhealthy, Unsatisfied, UpdateStrategy,
+};
+pub use shared::Shared;
+pub use switchyard_base::dist::{Arrivals, Distribution, Keys};
+pub use switchyard_trace::trace::Checksums;
+#[doc(hidden)]
+pub use write::to_yaml;
+
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::graph::Graph;
+use switchyard_consensus::ControlPolicy;
+use switchyard_policies::retry::RetryPolicy;
+
+/// The format version that this program writes.
+pub const VERSION: u32 = 1;
+
+/// Adds the task attributes to a struct; `$default` opens the sentence that documents each default. Not
+/// `#[serde(flatten)]`: that would lose the position of an error.
+macro_rules! with_traits {
+    ($default:literal, $(#[$meta:meta])* pub struct $name:ident { $($body:tt)* }) => {
+        $(#[$meta])*
+        #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+        #[serde(deny_unknown_fields)]
+        pub struct $name {
+            $($body)*
+            /// Priority of a task: a smaller number runs first.
+            #[doc = concat!($default, "0.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub priority: Option<i32>,
+            /// CPU cores that a task holds while it runs.
+            #[doc = concat!($default, "1.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub cpu: Option<f64>,
+            /// Memory that a task holds while it runs, in the unit of the nodes' `memory`.
+            #[doc = concat!($default, "0.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub memory: Option<f64>,
+            /// Disk space that a task holds while it runs, in the unit of the nodes' `disk`.
+            #[doc = concat!($default, "0.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub disk: Option<f64>,
+            /// Relative deadline: the time from a task's arrival by which it should be done.
+            #[doc = concat!($default, "no deadline.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub deadline: Option<Duration>,
+            /// The user's estimate of a task's work, read by the predictors `estimate` and `least_squares`.
+            #[doc = concat!($default, "no estimate.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub estimate: Option<Duration>,
+            /// Weight of a task under proportional-share and weighted policies, such as its number of lottery tickets.
+            #[doc = concat!($default, "1.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub weight: Option<u32>,
+            /// Period of a task, by which rate-monotonic scheduling ranks it; it does not make the task repeat.
+            #[doc = concat!($default, "the interval of `deterministic` arrivals, or no period.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub period: Option<Duration>,
+            /// I/O bursts, during which a task releases its CPU.
+            #[doc = concat!($default, "no I/O.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub io: Option<Io>,
+            /// Tenant that owns a task, for the fair-share policies. Only tenants that `workload` names exist.
+            #[doc = concat!($default, "one unnamed tenant.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub tenant: Option<String>,
+            /// Region of the client that sends a task.
+            #[doc = concat!($default, "the unnamed region.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub region: Option<String>,
+            /// Routing key, such as a session or user ID: hashing balancers send equal keys to the same node.
+            #[doc = concat!($default, "a unique key per task.")]
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            pub key: Option<String>,
+        }
+
+        impl $name {
+            /// The task attributes that are set here.
+            #[must_use]
+            pub fn traits(&self) -> TaskTraits<'_> {
+                TaskTraits {
+                    priority: self.priority,
+                    cpu: self.cpu,
+                    memory: self.memory,
+                    disk: self.disk,
+                    deadline: self.deadline,
+                    estimate: self.estimate,
+                    weight: self.weight,
+                    period: self.period,
+                    io: self.io,
+                    tenant: self.tenant.as_deref(),
+                    region: self.region.as_deref(),
+                    key: self.key.as_deref(),
+                }
+            }
+        }
+    };
+}
+
+/// Scenario: the nodes, workload, policies and faults of one simulation. The same scenario and seed always give the
+/// same run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Scenario {
+    /// Format version, always 1.
+    pub version: u32,
+    /// Title, shown in lists of scenarios and in reports.
+    #[serde(default)]
+    pub title: String,
+    /// Description of the scenario in one or two sentences. Default: none.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub summary: String,
+    /// Random seed, from which all randomness of the run is derived.
+    #[serde(default)]
+    pub seed: u64,
+    /// End time of the run; required with control nodes, services, autoscalers and anything else that never stops.
+    /// Default: the run ends when no event is left.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<Time>,
+    /// Consensus protocol of the control plane, with its parameters. Default: 1 control node that never fails.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub control: Option<ControlPolicy>,
+    /// Comparison with other consensus protocols under the same faults. Default: no comparison.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub compare: Option<Compare>,
+    /// Initial logs of control nodes: for each node name, the terms of its no-op entries in order. Every node starts in
+    /// the highest of these terms. Default: empty logs.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub logs: BTreeMap<String, Vec<u64>>,
+    /// Disk settings: checksums, and results stored by workers; needs a replicated control plane. Default: no checksums
+    /// and no stored results.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub disks: Option<Disks>,
+    /// Worker nodes. The list may be empty only with a replicated control plane and no workload.
+    pub nodes: Vec<NodeSpec>,
+    /// Workload: the sources of tasks.
+    #[serde(default)]
+    pub workload: Vec<Source>,
+    /// Services: groups of identical containers to keep running on the nodes. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub services: Vec<ServiceSpec>,
+    /// Scheduling and resilience policies.
+    #[serde(default)]
+    pub policies: Policies,
+    /// Network model: latency, bandwidth, message loss and regions. Default: no loss, and no latency except 1 ms with a
+    /// replicated control plane.
+    #[serde(default, skip_serializing_if = "Network::is_default")]
+    pub network: Network,
+    /// Script: faults and other inputs, each at a given time. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub script: Vec<Step>,
+    /// Random fault injection. Default: no random faults.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub faults: Option<Faults>,
+    /// Error injection: the attempts that workers answer with an error. Default: no errors.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub errors: Option<Errors>,
+    /// Redundancy model: the workers as units of one service, with random failures, spares and repair crews.
+    /// Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub redundancy: Option<Redundancy>,
+    /// Alert rules over metrics. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub alarms: Vec<AlarmRule>,
+    /// Autoscaling of services and nodes. Default: no autoscaling.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<Autoscale>"))]
+    pub autoscale: Option<Shared<Autoscale>>,
+    /// Sharded data, which is rebalanced when nodes join or leave. Default: no data.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<Data>"))]
+    pub data: Option<Shared<Data>>,
+    /// Batch jobs with stages, gangs and queues; needs `policies.binding: late`. Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<Batch>"))]
+    pub batch: Option<Shared<Batch>>,
+    /// Lanes of the scenario's race, at most 6, each written as for `switchyard race --lane`: `as-is`, `queue=lifo`.
+    /// Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lanes: Vec<String>,
+    /// Expectations, checked when the run ends: a map from a metric name, or a condition such as `two leaders`, to its
+    /// bounds. Default: none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub expect: BTreeMap<String, Bounds>,
+    /// Free-form notes, such as the header of an imported file; they do not affect the run. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<String>,
+}
+
+impl Scenario {
+    /// True when the control plane is more than one node that never fails.
+    #[must_use]
+    pub fn is_replicated(&self) -> bool {
+        self.control.as_ref().is_some_and(|control| control.index() > 0)
+    }
+}
+
+/// Worker node, or `count` identical ones.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct NodeSpec {
+    /// Node name; with a `count` above 1, a number is appended. Default: `w1`, `w2` and so on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Number of identical nodes. Default 1.
+    #[serde(default = "one_u16", skip_serializing_if = "is_one")]
+    pub count: u16,
+    /// CPU capacity, in cores.
+    #[serde(default = "one")]
+    pub cpu: f64,
+    /// Memory capacity, in any unit that tasks and services also use. Default 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub memory: f64,
+    /// Disk capacity, in any unit that tasks and services also use. Default 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub disk: f64,
+    /// Speed, in seconds of work per second. Default 1.
+    #[serde(default = "one", skip_serializing_if = "is_one")]
+    pub speed: f64,
+    /// Load-balancing weight: the node's relative share of tasks under weighted balancers. Default 1.
+    #[serde(default = "one_u32", skip_serializing_if = "is_one")]
+    pub weight: u32,
+    /// Price per hour, in any currency. Default: 1 per CPU core.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub price: Option<f64>,
+    /// Region of the node. Default: the unnamed region.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
+    /// Node labels, for selectors, affinities and script steps; `kubernetes.io/hostname` and, in a named region,
+    /// `topology.kubernetes.io/region` are added. Default: none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub labels: BTreeMap<String, String>,
+    /// Taints, which repel containers that do not tolerate them. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub taints: Vec<Taint>,
+    /// Names of the container images that the node already has at the start. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub images: Vec<String>,
+    /// Maximum number of containers on the node. Default: no limit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub containers: Option<u32>,
+    /// Extended resources: the capacity of each by name, such as `nvidia.com/gpu: 4`. Default: none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub extended: BTreeMap<String, u64>,
+}
+
+with_traits! {
+"Default: ",
+/// Task source: a list of `tasks`, or tasks generated from `arrivals` (or `think`) and `service`.
+pub struct Source {
+    /// Class name of the source's tasks, by which metrics and colours are grouped.
+    #[serde(default = "default_class")]
+    pub class: String,
+    /// Explicit list of tasks, instead of `arrivals`. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tasks: Vec<TaskSpec>,
+    /// Arrival process of generated tasks; needs `service`. Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrivals: Option<Arrivals>,
+    /// Service time distribution: the work of a generated task, as time on a worker of speed 1. Required unless the
+    /// source lists its `tasks`. Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub service: Option<Distribution>,
+    /// Key distribution from which generated tasks draw their routing keys, instead of one `key`. Default: a unique key
+    /// per task.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub keys: Option<Keys>,
+    /// Maximum number of generated tasks. Default: no limit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u64>,
+    /// Time at which the source starts generating tasks. Default 0 s.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub start: Time,
+    /// Time at which the source stops generating tasks. Default: the end of the run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub end: Option<Time>,
+    /// Number of clients that share the source's requests, each with its own guards. Default 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clients: Option<u32>,
+    /// Think time of a closed loop, instead of `arrivals`: each client waits this long, sends a request and waits for
+    /// its outcome. Default: an open loop.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub think: Option<Distribution>,
+    /// Downstream class that each task calls when its own work is done. A class that is only called needs no
+    /// `arrivals`. Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub calls: Option<String>,
+    /// Names of the workers that may run the source's tasks; needs early binding. Default: all workers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub nodes: Vec<String>,
+    /// Timeout of one attempt, for this source. Default: `policies.client.timeout`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub timeout: Option<Duration>,
+    /// Retry policy for this source. Default: `policies.retry`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retry: Option<RetryPolicy>,
+    /// Share of poison requests, from 0 to 1: each crashes every worker that runs it. Default 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub poison: f64,
+}
+}
+
+/// Attributes of a task besides its arrival and work; `None` where one is not set.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[allow(missing_docs)]
+pub struct TaskTraits<'a> {
+    pub priority: Option<i32>,
+    pub cpu: Option<f64>,
+    pub memory: Option<f64>,
+    pub disk: Option<f64>,
+    pub deadline: Option<Duration>,
+    pub estimate: Option<Duration>,
+    pub weight: Option<u32>,
+    pub period: Option<Duration>,
+    pub io: Option<Io>,
+    pub tenant: Option<&'a str>,
+    pub region: Option<&'a str>,
+    pub key: Option<&'a str>,
+}
+
+impl TaskTraits<'_> {
+    /// These attributes, with `defaults` for those that are not set.
+    #[must_use]
+    pub fn or(self, defaults: Self) -> Self {
+        Self {
+            priority: self.priority.or(defaults.priority),
+            cpu: self.cpu.or(defaults.cpu),
+            memory: self.memory.or(defaults.memory),
+            disk: self.disk.or(defaults.disk),
+            deadline: self.deadline.or(defaults.deadline),
+            estimate: self.estimate.or(defaults.estimate),
+            weight: self.weight.or(defaults.weight),
+            period: self.period.or(defaults.period),
+            io: self.io.or(defaults.io),
+            tenant: self.tenant.or(defaults.tenant),
+            region: self.region.or(defaults.region),
+            key: self.key.or(defaults.key),
+        }
+    }
+}
+
+/// I/O pattern: after each CPU burst of `every`, the task releases its CPU for `length`. No I/O follows the last burst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Io {
+    /// CPU burst: the work between two I/O operations.
+    pub every: Duration,
+    /// Duration of one I/O operation.
+    pub length: Duration,
+}
+
+with_traits! {
+"Default: that of its source, or else ",
+/// Task that is listed explicitly.
+pub struct TaskSpec {
+    /// Task name. Default: `T1`, `T2` and so on, in order of arrival.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Class name; tasks of one source that arrive together keep their order across classes. Default: that of its
+    /// source.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub class: Option<String>,
+    /// Arrival time.
+    #[serde(default)]
+    pub arrival: Time,
+    /// Service time (burst time) on a worker of speed 1.
+    pub work: Duration,
+    /// Dependencies: the names of the tasks that must finish before this one starts. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub after: Vec<String>,
+    /// Output size, in the data unit of `network.bandwidth`: a dependent task on another node fetches it before it
+    /// starts. Default 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub output: f64,
+}
+}
+
+/// Binding: the moment at which a task is assigned to a node.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum Binding {
+    /// Early binding: the balancer picks a node on arrival, and the task waits in that node's queue.
+    #[default]
+    Early,
+    /// Late binding: the task waits in one central queue until a node has capacity for it.
+    Late,
+}
+
+impl Binding {
+    /// True when the queue discipline with this key chooses the nodes, in place of the balancer and the placement policy.
+    #[doc(hidden)]
+    pub fn reserves_nodes(self, queue: &str) -> bool {
+        self == Self::Late && ["easy", "conservative"].contains(&queue)
+    }
+}
+
+/// Heartbeat failure detector: a worker that is silent for `timeout` is declared dead.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Detect {
+    /// Interval between a worker's heartbeats.
+    pub heartbeat: Duration,
+    /// Time without a heartbeat after which a worker is declared dead; longer than `heartbeat`.
+    pub timeout: Duration,
+}
+
+/// Network model: latency, bandwidth, message loss and regions.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, default)]
+pub struct Network {
+    /// One-way latency of a message within a region. Default: 0 s, or 1 ms with a replicated control plane.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub latency: Option<Distribution>,
+    /// Bandwidth between two nodes, in data units per second; sizes of outputs, blocks, images and shards use the same
+    /// unit, such as MB. Default: no limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bandwidth: Option<f64>,
+    /// Probability that a message is lost, from 0 to 0.9. A sender that needs an answer retransmits.
+    pub loss: f64,
+    /// Region of the control plane and its gateway. Default: the unnamed region.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
+    /// Regions of the control nodes `n1`, `n2` and so on, in that order. Default: `network.region` for each node not
+    /// listed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub control: Vec<String>,
+    /// Extra one-way latency between regions, the same in both directions, such as `{eu: {us: 40ms}}`. Default: none.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub regions: BTreeMap<String, BTreeMap<String, Duration>>,
+    /// Coordinates of regions by name, for the balancer `geoproximity`. Default: none.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub places: BTreeMap<String, Place>,
+}
+
+/// Geographic coordinates.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Place {
+    /// Latitude, in degrees north from -90 to 90.
+    pub latitude: f64,
+    /// Longitude, in degrees east from -180 to 180.
+    pub longitude: f64,
+}
+
+impl Network {
+    /// True when no field is set.
+    #[must_use]
+    pub fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+with_traits! {
+"Default: that of the class's source, or else ",
+/// Tasks that a script step submits.
+pub struct Submit {
+    /// Class of the tasks, which the scenario must already have.
+    pub class: String,
+    /// Number of tasks.
+    #[serde(default = "one_u32")]
+    pub count: u32,
+    /// Service time of each task on a worker of speed 1.
+    pub work: Duration,
+}
+}
+
+/// Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the expected value of a
+/// condition.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct Bounds {
+    /// Lower bound.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub min: Option<f64>,
+    /// Upper bound.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max: Option<f64>,
+}
+
+impl Default for NodeSpec {
+    fn default() -> Self {
+        Self {
+            name: None,
+            count: 1,
+            cpu: 1.0,
+            memory: 0.0,
+            disk: 0.0,
+            speed: 1.0,
+            weight: 1,
+            price: None,
+            region: None,
+            labels: BTreeMap::new(),
+            taints: Vec::new(),
+            images: Vec::new(),
+            containers: None,
+            extended: BTreeMap::new(),
+        }
+    }
+}
+
+impl Scenario {
+    /// The dependency graph of the tasks; `None` without dependencies.
+    ///
+    /// # Errors
+    /// The place of the source and of the task in it whose `after` is at fault, and what is wrong with it.
+    pub fn graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
+        let tasks = || self.workload.iter().flat_map(|source| &source.tasks);
+        if tasks().all(|task| task.after.is_empty()) {
+            return Ok(None);
+        }
+        let vertices: Vec<_> = tasks().map(|task| (task.name.as_deref(), &task.after[..])).collect();
+        Graph::new(&vertices).map(Some).map_err(|fault| {
+            let mut place = fault.vertex;
+            for (number, source) in self.workload.iter().enumerate() {
+                match place.checked_sub(source.tasks.len()) {
+                    Some(beyond) => place = beyond,
+                    None => return (number, place, fault.message),
+                }
+            }
+            (0, 0, fault.message)
+        })
+    }
+}
+
+impl Source {
+    /// A source of tasks written out.
+    #[must_use]
+    pub fn written(class: String, tasks: Vec<TaskSpec>) -> Self {
+        Self { class, tasks, ..Self::default() }
+    }
+}
+
+fn one() -> f64 {
+    1.0
+}
+
+fn one_u16() -> u16 {
+    1
+}
+
+fn one_u32() -> u32 {
+    1
+}
+
+fn yes() -> bool {
+    true
+}
+
+fn is_zero(n: &f64) -> bool {
+    *n == 0.0
+}
+
+fn is_one<T: From<u8> + PartialEq>(n: &T) -> bool {
+    *n == T::from(1)
+}
+
+fn default_class() -> String {
+    "tasks".to_owned()
+}
 
 #[cfg(all(test, target_arch = "wasm32"))]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -2,19 +2,19 @@
 
 pub mod shown;
 
-use crate::scenario::Scenario;
+use switchyard_scenario::Scenario;
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// Every built-in scenario, in the order in which the chooser shows them: its key and its text. The first is
         /// what the page opens on.
         pub const SCENARIOS: &[(&str, &str)] =
-            &[$(($key, crate::static_text!("scenarios/", $key, ".yaml"))),+];
+            &[$(($key, switchyard_base::static_text!("scenarios/", $key, ".yaml"))),+];
 
         /// The key of every built-in scenario and the title that its text gives it, in the same order. They are copied
         /// when this is compiled: who shows titles needs none of the texts.
         pub const TITLES: &[(&str, &str)] = &[$(($key, {
-            const TEXT: &str = crate::static_text!("scenarios/", $key, ".yaml");
+            const TEXT: &str = switchyard_base::static_text!("scenarios/", $key, ".yaml");
             const BYTES: [u8; title(TEXT).len()] = copied(title(TEXT));
             match str::from_utf8(&BYTES) {
                 Ok(title) => title,

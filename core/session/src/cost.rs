@@ -4,11 +4,11 @@
 //! Heartbeats grow with the workers, messages about tasks with the tasks, and consensus with neither: what is decided at
 //! once goes into the log together. Measured, not computed: the scenario runs for a short while.
 
-use crate::clock::{Duration, SECOND, Time};
+use switchyard_base::clock::{Duration, SECOND, Time};
 
-use crate::scenario::{Arrivals, Problem, Scenario};
-use crate::trace::{Candidate, Event, EventKind, MessageKind, Sink, Site};
-use crate::world::World;
+use switchyard_scenario::{Arrivals, Problem, Scenario};
+use switchyard_trace::trace::{Candidate, Event, EventKind, MessageKind, Sink, Site};
+use switchyard_world::world::World;
 
 /// The fewest and the most workers that a scenario is scaled to.
 pub const WORKERS: [u16; 2] = [5, 5_000];

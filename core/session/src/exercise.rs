@@ -1,6 +1,6 @@
 //! Exercises: what a learner has to bring about in a scenario, and a short code that proves it.
 //!
-//! An exercise is a scenario, the inputs that may be given, and sentences ([`crate::predicate`]) about the run: those that
+//! An exercise is a scenario, the inputs that may be given, and sentences ([`switchyard_trace::predicate`]) about the run: those that
 //! must become true one after the other, those that never may, and those that must hold at its end. Grading replays the
 //! scenario with the inputs, so the answer is the same wherever it is asked.
 //!
@@ -45,17 +45,17 @@ pub use file::{ExerciseFile, Goal, INPUTS, Test, Words};
 pub use judge::{Judge, Judged, Judging};
 
 use crate::builtin;
-use crate::clock::Time;
-use crate::predicate::{Happened, Predicate};
-use crate::scenario::{Input, Problem, Scenario, Step};
-use crate::trace::{Candidate, Event, Fingerprint, Sink};
-use crate::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::{Input, Problem, Scenario, Step};
+use switchyard_trace::predicate::{Happened, Predicate};
+use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard_world::world::World;
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// Every exercise, in the order of the lessons: its key and its text.
         pub const EXERCISES: &[(&str, &str)] =
-            &[$(($key, crate::static_text!("learn/exercises/", $key, ".yaml"))),+];
+            &[$(($key, switchyard_base::static_text!("learn/exercises/", $key, ".yaml"))),+];
     };
 }
 
@@ -230,7 +230,7 @@ impl Exercise {
         }
         // A code is untrusted input, and its replay has no bound but the exercise's own length.
         if inputs.iter().any(|step| step.input.has_script()) {
-            return Err(Foul::MayNot(crate::script::KEY.to_owned()));
+            return Err(Foul::MayNot(switchyard_policies::script::KEY.to_owned()));
         }
         match inputs.iter().map(|step| name_of(&step.input)).find(|name| !self.may.contains(name)) {
             Some(name) => Err(Foul::MayNot(name)),

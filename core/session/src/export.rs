@@ -29,14 +29,14 @@ pub use cell::text_cell;
 #[doc(hidden)]
 pub use control::{drifts_too_far, invariant_name};
 
-use crate::clock::Time;
-use crate::expect::{Claim, claims};
-use crate::predicate::Facts;
-use crate::scenario::Scenario;
-use crate::trace::{Fingerprint, Violation};
-use crate::view::{ClassView, ContainerView, Metrics, ServiceView, Tally, View, WorkerView};
 use serde::Serialize;
 use std::fmt;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_trace::predicate::Facts;
+use switchyard_trace::trace::{Fingerprint, Violation};
+use switchyard_world::expect::{Claim, claims};
+use switchyard_world::view::{ClassView, ContainerView, Metrics, ServiceView, Tally, View, WorkerView};
 
 /// The end of a run: what `switchyard run --format json` prints.
 #[derive(Serialize)]
@@ -149,7 +149,7 @@ fn io_error(error: csv::Error) -> std::io::Error {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -3,8 +3,6 @@
 //! It must not know importers.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 
-pub use switchyard_world::*;
-
 pub mod builtin;
 mod start;
 pub mod session;

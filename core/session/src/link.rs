@@ -5,13 +5,9 @@
 //! that is unchanged goes by its key, which keeps its links short. The link stands in a page's fragment, so no
 //! server ever sees it.
 
-pub use crate::limit::LINK_LIMIT;
+pub use switchyard_base::limit::LINK_LIMIT;
 
 use crate::builtin;
-use crate::clock::Time;
-use crate::hint;
-use crate::ids::Seq;
-use crate::scenario::{Policies, Problem, Scenario, Step, TEXT_LIMIT, from_text};
 use crate::session::{BRANCHES_MAX, Departure, MARKS_MAX, Mark, NAME_MAX, Offshoot, Session, Tree};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -20,6 +16,10 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
+use switchyard_base::clock::Time;
+use switchyard_base::hint;
+use switchyard_base::ids::Seq;
+use switchyard_scenario::{Policies, Problem, Scenario, Step, TEXT_LIMIT, from_text};
 
 /// The format's version, as links spell it ...
 const FORMAT: &str = "v2";

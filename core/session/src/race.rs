@@ -1,7 +1,7 @@
 //! A race: the same tasks under 2 to 6 settings, run in lockstep, with the results side by side.
 //!
 //! The lanes of a race differ in policies and in whatever else is set, never in their tasks. Named random streams see to
-//! that (common random numbers: [`crate::rng`]), and it is checked as the tasks arrive. So a difference between two lanes
+//! that (common random numbers: [`switchyard_base::rng`]), and it is checked as the tasks arrive. So a difference between two lanes
 //! is their settings' doing, and the same task can be compared with itself: the spread of these differences is far smaller
 //! than that of the figures (Law, Simulation Modeling and Analysis, section 11.2).
 //!
@@ -38,10 +38,10 @@ pub use sweep::{Cell, Crossing, Curves, MEASURES, Measure, POINTS, Point, Sweep,
 pub use table::{FirstDifference, Paired, Row, Table};
 pub use work::{Work, shortfalls};
 
-use crate::scenario::Scenario;
-#[cfg(doc)]
-use crate::world::World;
 use heat::{Heat, Outcome};
+use switchyard_scenario::Scenario;
+#[cfg(doc)]
+use switchyard_world::world::World;
 
 /// Steps of a run between two words about how far it is.
 #[cfg(not(target_arch = "wasm32"))]
@@ -50,7 +50,7 @@ const STEPS: u64 = 20_000;
 /// A race that goes on when it is told to.
 ///
 /// ```
-/// # use switchyard_session as switchyard;
+/// # mod switchyard { pub use {switchyard_session::race, switchyard_scenario as scenario}; }
 /// use switchyard::race::{Race, axis, product};
 /// use switchyard::scenario::Scenario;
 ///

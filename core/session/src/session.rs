@@ -28,15 +28,15 @@ pub use shared::{Departure, MARKS_MAX, Mark, Offshoot, Tree};
 pub use tree::{BRANCHES_MAX, BranchId, BranchView, NAME_MAX};
 pub use watch::{Advanced, Hit, Watch};
 
-use crate::clock::Time;
-use crate::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId};
-use crate::scenario::{Input, Problem, Scenario, Step};
-use crate::trace::{Event, EventKind, Fingerprint, Trace};
-use crate::view::{FunnelView, Span, TaskDetail, VertexProgress, VertexView, View};
 use beside::Beside;
 use branch::{Branch, Moment};
 use history::History;
 use std::rc::Rc;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId};
+use switchyard_scenario::{Input, Problem, Scenario, Step};
+use switchyard_trace::trace::{Event, EventKind, Fingerprint, Trace};
+use switchyard_world::view::{FunnelView, Span, TaskDetail, VertexProgress, VertexView, View};
 
 /// The most events that the trace of a branch keeps.
 pub const EVENTS_MAX: usize = 200_000;
@@ -115,7 +115,7 @@ impl Session {
     }
 
     /// Why the kube-scheduler's rules placed something where they did, or could not, by the event that told so; see
-    /// [`crate::world::World::funnel`].
+    /// [`switchyard_world::world::World::funnel`].
     #[must_use]
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         self.moment.world.funnel(seq)

@@ -1,7 +1,7 @@
 //! The world that a session or an exercise starts with.
 
-use crate::scenario::{Problem, Scenario};
-use crate::world::World;
+use switchyard_scenario::{Problem, Scenario};
+use switchyard_world::world::World;
 
 #[cfg(test)]
 std::thread_local! {

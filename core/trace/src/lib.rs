@@ -3,9 +3,6 @@
 //! It must not know scenarios or the world.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 
-pub use switchyard_consensus::*;
-pub use switchyard_policies::*;
-
 pub mod trace;
 pub mod predicate;
 pub mod check;

@@ -1,7 +1,7 @@
 //! Predicates: conditions on one moment of a run, for breakpoints, searches and the expectations of a scenario.
 //!
 //! ```
-//! # use switchyard_trace as switchyard;
+//! # mod switchyard { pub use switchyard_trace::predicate; }
 //! use switchyard::predicate::Predicate;
 //!
 //! for text in ["two leaders", "queue of w3 > 10", "task T7 finished and not (n2 is down)", "on commit", "time >= 12s"] {

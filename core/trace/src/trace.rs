@@ -14,8 +14,6 @@ mod job;
 mod record;
 mod sink;
 
-pub use crate::candidate::{CANDIDATES, Candidate, Verdict, Who};
-pub use crate::consensus::{Invariant, Violation};
 pub use adjustment::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
 pub use container::{Displaced, Exit, StopReason};
 pub use disk::{Checksums, DiskEvent, RepairMessage};
@@ -24,12 +22,14 @@ pub use incident::{Incident, Part, ResilienceMessage};
 pub use job::JobEvent;
 pub use record::Trace;
 pub use sink::{AnySink, Discard, Sink};
+pub use switchyard_base::candidate::{CANDIDATES, Candidate, Verdict, Who};
+pub use switchyard_consensus::{Invariant, Violation};
 
-use crate::clock::{Duration, Time};
-use crate::consensus::raft::Why as RaftWhy;
-use crate::consensus::{AnyNote, MessageName, Purpose};
-use crate::ids::{ClassId, ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use serde::Serialize;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
+use switchyard_consensus::raft::Why as RaftWhy;
+use switchyard_consensus::{AnyNote, MessageName, Purpose};
 
 /// A place where things happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

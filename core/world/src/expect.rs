@@ -1,6 +1,6 @@
 //! Expectations: the `expect` section of a scenario, checked against a run.
 //!
-//! An expectation names a metric by its path into the [`crate::view`], or states a condition ([`crate::predicate`]), which
+//! An expectation names a metric by its path into the [`crate::view`], or states a condition ([`switchyard_trace::predicate`]), which
 //! is 1 when true and 0 when false, and gives bounds for the value. `scenario/figure.rs` validates the names, and
 //! [`METRICS`] has their labels and units.
 
@@ -8,13 +8,13 @@ mod metrics;
 
 pub use metrics::{METRICS, Metric, Unit};
 
-use crate::failure::Failure;
-use crate::predicate::{Facts, Predicate, Subject, released_name};
-use crate::scenario::{Bounds, Scenario};
 use crate::view::{LayerFigures, View};
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt;
+use switchyard_base::failure::Failure;
+use switchyard_scenario::{Bounds, Scenario};
+use switchyard_trace::predicate::{Facts, Predicate, Subject, released_name};
 
 /// A claim and what became of it.
 #[derive(Clone, Debug, PartialEq, Serialize)]

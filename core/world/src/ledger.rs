@@ -28,13 +28,13 @@ pub use container_command::ContainerCommand as Deed;
 pub use container_command::{ContainerCommand, Told};
 pub use shards::ShardMap;
 
-use crate::clock::Duration;
-use crate::consensus::{Admission, Index, SessionId, Sessions, Stamp};
-use crate::ids::{NodeId, TaskId};
-use crate::order::SliceQueue;
-use crate::trace::{PolicyFamily, RequeueReason};
 use crate::view::TaskStatus;
 use command::UNKNOWN;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::order::SliceQueue;
+use switchyard_consensus::{Admission, Index, SessionId, Sessions, Stamp};
+use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 
 /// How many of the newest tasks stay known after they ended.
 pub const RETAINED: usize = 1_024;

@@ -3,8 +3,6 @@
 //! It must not know built-in scenarios, rewinding, or any file format.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 
-pub use switchyard_scenario::*;
-
 pub mod swarm;
 pub mod view;
 pub mod expect;

@@ -5,7 +5,7 @@
 //! task. Where being stuck is right, the [`Cause`] names the reason and the property holds.
 //!
 //! ```
-//! # use switchyard_world as switchyard;
+//! # mod switchyard { pub use {switchyard_base::clock, switchyard_world::progress, switchyard_scenario as scenario, switchyard_world::world}; }
 //! use switchyard::{clock::Time, progress::Cause, scenario::Scenario, world::World};
 //!
 //! let text = "{version: 1, nodes: [{name: w1}], workload: [{tasks: [{work: 2s}]}], script: [{at: 1s, crash: w1}]}";
@@ -18,8 +18,8 @@
 //! Left out: a task that starves while others keep the workers busy is no violation, and neither does one that is started again
 //! and again; the latter has a cause of its own.
 
-use crate::clock::{Duration, Time};
 use serde::Serialize;
+use switchyard_base::clock::{Duration, Time};
 
 /// What a [`crate::view::View`] does not say of how a run gets on.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]

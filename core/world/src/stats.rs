@@ -19,11 +19,11 @@ pub use tails::Tails;
 pub use trend::Gatherer;
 pub use usage::{Meters, Usage};
 
-use crate::clock::Duration;
-use crate::order::nearest_rank;
-use crate::order::sort;
 use crate::view::{Stat, Summary};
 use histogram::Histogram;
+use switchyard_base::clock::Duration;
+use switchyard_base::order::nearest_rank;
+use switchyard_base::order::sort;
 
 /// How many values of a class are kept one by one before they go into histograms.
 pub const EXACT: usize = 1_024;
@@ -282,7 +282,7 @@ pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -4,9 +4,9 @@
 //! kind leaves the others where they are. Every fault ends after a while, and at the end of the swarm everything is
 //! mended, so that what still goes wrong afterwards is not the faults' doing. Only a corrupted entry stays as it is.
 
-use crate::clock::{Duration, Time};
-use crate::rng::Rng;
-use crate::scenario::{All, ChangeWay, Faults, Impair, Input, Scenario, Slow, Step, Way};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::rng::Rng;
+use switchyard_scenario::{All, ChangeWay, Faults, Impair, Input, Scenario, Slow, Step, Way};
 
 /// The most faults of one kind.
 const FAULTS_MAX: usize = 2_000;
@@ -174,7 +174,7 @@ impl Swarm<'_> {
             let back = Input::SetReplicas { voters: controls.to_vec(), way: ChangeWay::Joint };
             self.steps.push(Step { at, input: back });
         }
-        crate::order::sort_by_key(&mut self.steps, |step| (step.at.0, 0));
+        switchyard_base::order::sort_by_key(&mut self.steps, |step| (step.at.0, 0));
         self.steps
     }
 }

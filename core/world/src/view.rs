@@ -30,11 +30,11 @@ pub use resilience::{
 };
 pub use scaling::ScalingTurn;
 
-use crate::clock::{Duration, Time};
-use crate::ids::{ClassId, NodeId, RegionId, ReplicaId, Seq, TaskId, TenantId};
-use crate::scenario::Binding;
-use crate::trace::{MessageKind, Site, Violation};
 use serde::Serialize;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, NodeId, RegionId, ReplicaId, Seq, TaskId, TenantId};
+use switchyard_scenario::Binding;
+use switchyard_trace::trace::{MessageKind, Site, Violation};
 
 /// One moment of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -104,7 +104,7 @@ pub struct PolicyView {
     /// How scenarios spell it.
     pub key: &'static str,
     /// Its parameters as scenarios spell them: key and value.
-    pub params: Vec<(&'static str, crate::policy::Value)>,
+    pub params: Vec<(&'static str, switchyard_base::policy::Value)>,
 }
 
 /// A class of tasks.
@@ -415,11 +415,11 @@ pub struct Metrics {
     /// Autoscalers, the bill and data, where the run has autoscalers or data.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<ElasticView>"))]
-    pub elastic: Option<crate::scenario::Shared<ElasticView>>,
+    pub elastic: Option<switchyard_scenario::Shared<ElasticView>>,
     /// Batch jobs and their queues, where the run has jobs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BatchView>"))]
-    pub batch: Option<crate::scenario::Shared<BatchView>>,
+    pub batch: Option<switchyard_scenario::Shared<BatchView>>,
     /// Corrupted data, in a scenario with `disks`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disks: Option<DiskFigures>,

@@ -111,7 +111,7 @@ pub fn solve(
     enter("solve".to_owned())?;
     let text = JSON::stringify(&exercise).ok().and_then(|text| text.as_string());
     let text = text.ok_or_else(|| Thrown::argument("an exercise was expected: { kind, cases }"))?;
-    let answers = switchyard_solve::solve::solve(&text);
+    let answers = switchyard_solve::solve(&text);
     // The answers are JSON already; their first line is this exercise's.
     JSON::parse(answers.text.lines().next().unwrap_or("[]")).map_err(|_| Thrown::argument("the answers are no JSON"))
 }

@@ -71,7 +71,7 @@ impl Declarations {
             assert!(!name.ends_with(|c: char| c.is_ascii_digit()), "two types have the name of {name}: rename one");
         }
         all.retain(|name, _| !BY_HAND.contains(&&**name));
-        let kinds: Vec<_> = switchyard_solve::solve::kinds().map(|kind| format!("{kind:?}")).collect();
+        let kinds: Vec<_> = switchyard_solve::kinds().map(|kind| format!("{kind:?}")).collect();
         let head = HEAD.replace("KINDS", &kinds.join(" | "));
         all.into_values().fold(head, |text, declared| format!("{text}\n{declared}"))
     }

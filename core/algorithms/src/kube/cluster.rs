@@ -16,11 +16,11 @@ use super::pod::PodTemplate;
 use super::taint::{self, Effect};
 use super::topology::Domains;
 use super::{Invalid, image};
-use crate::order::Gather as _;
 use label_index::LabelIndex;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
+use switchyard_base::order::Gather as _;
 
 /// A node of a cluster, by the order in which nodes came.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]

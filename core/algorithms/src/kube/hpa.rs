@@ -13,7 +13,7 @@ mod behavior;
 pub use behavior::{Autoscaler, Behavior, Policy, PolicyKind, Select, Step};
 
 use super::Invalid;
-use crate::clock::Time;
+use switchyard_base::clock::Time;
 
 impl Autoscaler {
     /// One that finds so many pods at time 0, with its least and most pods and its behaviours up and down. That number

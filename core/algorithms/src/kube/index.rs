@@ -16,8 +16,8 @@ use super::profile::{Plugin, Profile, Sampling};
 use super::scheduler::Decision;
 use super::tournament::Tournament;
 use super::{interpod, taint};
-use crate::order;
-use crate::rng::Rng;
+use switchyard_base::order;
+use switchyard_base::rng::Rng;
 
 /// The most templates whose nodes are kept; the one that was used longest ago goes first.
 const TEMPLATES_MAX: usize = 64;

@@ -16,8 +16,8 @@ use super::pod::{PodTemplate, Weighted};
 use super::profile::Profile;
 use super::topology::Domains;
 use super::{Invalid, SCORE_MAX};
-use crate::order;
 use std::rc::Rc;
+use switchyard_base::order;
 
 /// Some pods, and what near to them means.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

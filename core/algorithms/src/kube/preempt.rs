@@ -14,7 +14,7 @@ use super::fit;
 use super::funnel::{self, Status};
 use super::label::Selector;
 use super::scheduler::Scheduler;
-use crate::order;
+use switchyard_base::order;
 
 /// How many pods of a kind may go (PodDisruptionBudget, as far as it matters here).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

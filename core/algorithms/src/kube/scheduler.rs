@@ -12,7 +12,7 @@ use super::leaders::Leaders;
 use super::node::Node;
 use super::pod::PodTemplate;
 use super::profile::{Plugin, Profile, Sampling, Search, Tie};
-use crate::rng::Rng;
+use switchyard_base::rng::Rng;
 
 /// Where a pod goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

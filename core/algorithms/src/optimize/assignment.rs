@@ -8,7 +8,7 @@
 /// bits.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::assignment::assign;
 /// let cost = [[4, 1, 3], [2, 0, 5], [3, 2, 2]].map(Vec::from);
 /// assert_eq!(assign(&cost), (vec![1, 0, 2], 5));

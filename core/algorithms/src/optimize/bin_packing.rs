@@ -94,7 +94,7 @@ impl Kinds {
 /// All sizes together fit 62 bits.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::{Budget, bin_packing};
 /// let found = bin_packing::search(10, &[6, 5, 4, 3, 2], Budget::SECONDS).unwrap();
 /// assert_eq!(found.optimum().unwrap().value, 2);

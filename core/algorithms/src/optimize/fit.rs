@@ -7,7 +7,7 @@
 //! 2 OPT − 1 bins, first fit ⌊1.7 OPT⌋, first fit decreasing 11/9 OPT + 6/9. Moving an item once it is placed is left
 //! to the exact search.
 
-use crate::order::Sort as _;
+use switchyard_base::order::Sort as _;
 
 /// Which bin gets an item, among those with room for it. A new bin is opened only when there is none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,7 +155,7 @@ pub fn ordered(order: Order, items: &[Vec<u64>], capacity: &[u64], shares: &Shar
 /// Packs items into bins that are all alike: the bin of each item. `Err` has the first item that is larger than a bin.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::fit::{Fit, Order, pack};
 /// let items = [[4], [8], [1], [4], [2], [1]].map(Vec::from);
 /// assert_eq!(pack(&items, &[10], Fit::First, Order::Given), Ok(vec![0, 1, 0, 0, 1, 0]));

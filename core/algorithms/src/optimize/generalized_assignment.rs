@@ -8,7 +8,7 @@
 
 use super::knapsack::knapsack;
 use super::{Best, Budget, Meter, Search};
-use crate::order::Sort as _;
+use switchyard_base::order::Sort as _;
 
 /// What a cost of 1 is counted as.
 const SCALE: i64 = 1_000;
@@ -24,7 +24,7 @@ const KNAPSACK: Budget = Budget(10_000_000);
 /// possible.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::{Budget, generalized_assignment::search};
 /// let cost = [[1, 5, 4], [3, 2, 9]].map(Vec::from);
 /// let load = [[2, 2, 2], [2, 2, 2]].map(Vec::from);
@@ -206,7 +206,7 @@ fn whole(thousandths: i64) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -82,7 +82,7 @@ impl Shop {
 /// all times together fit 60 bits.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::{Budget, job_shop::{Operation, solve}};
 /// let job = |steps: [(usize, u64); 2]| steps.map(|(machine, time)| Operation { machine, time }).to_vec();
 /// let found = solve(2, &[job([(0, 3), (1, 2)]), job([(1, 2), (0, 4)]), job([(0, 1), (1, 5)])], Budget::SECONDS);

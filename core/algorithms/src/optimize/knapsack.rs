@@ -8,7 +8,7 @@
 //! 10¹⁵ costs no more than one of 10³.
 
 use super::{Best, Budget, Meter, Search};
-use crate::order::Sort as _;
+use switchyard_base::order::Sort as _;
 
 /// The most selections that are remembered.
 const NODES_MAX: usize = 1 << 23;
@@ -17,7 +17,7 @@ const NODES_MAX: usize = 1 << 23;
 /// profits.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::{Budget, knapsack::knapsack};
 /// let found = knapsack(26, &[12, 7, 11, 8, 9], &[24, 13, 23, 15, 16], Budget::SECONDS);
 /// let best = found.optimum().unwrap();

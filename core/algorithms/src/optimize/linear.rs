@@ -74,7 +74,7 @@ pub struct Illconditioned;
 /// Solves a linear program.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::linear::{Answer, Program, Relation, Row, Sense, solve};
 /// let row = |coefficients: [f64; 2], limit| Row { coefficients: coefficients.into(), relation: Relation::AtMost, limit };
 /// let wyndor = Program {

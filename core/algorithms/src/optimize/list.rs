@@ -69,7 +69,7 @@ impl Mapping {
 /// at least one machine, and the sum of all times fits 64 bits.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::list::{Rule, map};
 /// let time = [[1, 9], [2, 9], [9, 8]].map(Vec::from);
 /// assert_eq!(map(Rule::MinMin, &time, &[0, 0]).machine, [0, 0, 1]);

@@ -8,12 +8,12 @@
 use super::bin_packing::fits;
 use super::knapsack::knapsack;
 use super::{Best, Budget, Meter, Search};
-use crate::order::Sort as _;
+use switchyard_base::order::Sort as _;
 
 /// The machine of each job, for the least makespan. There is a machine; all lengths together fit 62 bits.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::{Budget, makespan};
 /// let found = makespan::search(3, &[5, 5, 4, 4, 3, 3, 3], Budget::SECONDS);
 /// assert_eq!(found.optimum().unwrap().value, 9);

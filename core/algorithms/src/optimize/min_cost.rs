@@ -10,10 +10,10 @@ mod packing;
 
 use super::knapsack::knapsack;
 use super::{Best, Budget, Meter, Search};
-use crate::order::Sort as _;
 use packing::Packing;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
+use switchyard_base::order::Sort as _;
 
 /// The most nodes that sets are made of.
 pub const NODES_MAX: usize = 128;
@@ -51,7 +51,7 @@ type Set = u128;
 /// resources than the limits above nothing is looked for.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::{Budget, min_cost::{Node, search}};
 /// let nodes = [(4, 30), (8, 50), (4, 25)].map(|(cpu, cost)| Node { capacity: vec![cpu], cost });
 /// let items = [[3], [3], [1]].map(Vec::from);

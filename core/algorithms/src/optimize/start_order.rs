@@ -24,7 +24,7 @@ pub struct Cycle(pub Vec<usize>);
 /// The order of things of which each needs `needs[thing]` first. Needing something twice is needing it once.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::start_order::{Cycle, start_order};
 /// let order = start_order(&[vec![1], vec![], vec![0]]).unwrap();
 /// assert_eq!(order.waves, [[1], [0], [2]]);

@@ -22,7 +22,7 @@ pub struct Transport {
 /// and sink do.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::{Budget, transport::transport};
 /// let cost = [[Some(1), Some(4)], [Some(2), Some(9)]].map(Vec::from);
 /// let found = transport(&[3, 2], &[4, 5], &cost, Budget::SECONDS).unwrap();
@@ -156,7 +156,7 @@ impl Network<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

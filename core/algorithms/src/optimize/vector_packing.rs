@@ -9,9 +9,9 @@
 use super::bin_packing::martello_toth_bound;
 use super::fit::{Fit, Order, Shares, bins, pack};
 use super::{Best, Budget, Meter, Search, members};
-use crate::order::Sort as _;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use switchyard_base::order::Sort as _;
 
 /// The most items that are searched for; for more, the best rule of thumb has to do.
 pub const ITEMS_MAX: usize = 128;
@@ -26,7 +26,7 @@ const FAILURES_MAX: usize = 500_000;
 /// take of a resource fits 62 bits.
 ///
 /// ```
-/// # use switchyard_algorithms as switchyard;
+/// # mod switchyard { pub use switchyard_algorithms::optimize; }
 /// use switchyard::optimize::{Budget, vector_packing};
 /// let items = [[3, 1], [1, 3], [2, 2], [2, 2]].map(Vec::from);
 /// let found = vector_packing::search(&[4, 4], &items, Budget::SECONDS).unwrap();
@@ -243,7 +243,7 @@ impl Filling<'_> {
 #[cfg(test)]
 mod tests {
     use super::{Budget, Completion, Meter};
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

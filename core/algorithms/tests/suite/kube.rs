@@ -13,7 +13,9 @@ use naive::Naive;
 use proptest::prelude::{any, prop_assert, prop_assert_eq, proptest};
 use proptest::test_runner::{Config, RngSeed};
 use random::{Shape, World};
-use switchyard::kube::{NodeVerdict, Outcome, PodTemplate, Profile, Sampling, Scheduler, Search, Status, Tie};
+use switchyard_algorithms::kube::{
+    NodeVerdict, Outcome, PodTemplate, Profile, Sampling, Scheduler, Search, Status, Tie,
+};
 
 fn config(cases: u32) -> Config {
     Config { cases, failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..Config::default() }
@@ -80,7 +82,7 @@ proptest! {
             for verdict in &funnel.nodes {
                 if let Outcome::Scored { plugins, total } = &verdict.outcome {
                     prop_assert!(plugins.iter().all(|score| (0..=100).contains(&score.normalized)), "{verdict:?}");
-                    let weighted = |score: &switchyard::kube::PluginScore| score.normalized * score.weight;
+                    let weighted = |score: &switchyard_algorithms::kube::PluginScore| score.normalized * score.weight;
                     prop_assert_eq!(plugins.iter().map(weighted).sum::<i64>(), *total);
                 }
             }

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_algorithms as switchyard;
-
 mod kube;
 mod optimize;
 

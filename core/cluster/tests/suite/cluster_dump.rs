@@ -16,7 +16,7 @@ mod sharing;
 mod recorded;
 
 use serde_json::{Value, json};
-use switchyard::cluster::{EXAMPLE, File, Sentence, Snapshot};
+use switchyard_cluster::{EXAMPLE, File, Sentence, Snapshot};
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 const HOSTNAME: &str = "kubernetes.io/hostname";

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_cluster as switchyard;
-
 mod cluster_dump;
 
 #[cfg(target_arch = "wasm32")]

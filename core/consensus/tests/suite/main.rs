@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_consensus as switchyard;
-
 mod raft;
 
 #[cfg(target_arch = "wasm32")]

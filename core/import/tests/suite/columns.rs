@@ -1,7 +1,7 @@
 //! Tables whose headings the user maps to columns, by a flag or in a form.
 
-use switchyard::import::open_mapped;
-use switchyard::import::table::{Chooser, ColumnMap, read_mapped};
+use switchyard_import::open_mapped;
+use switchyard_import::table::{Chooser, ColumnMap, read_mapped};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -6,9 +6,9 @@ mod files;
 mod services;
 mod variables;
 
-use switchyard::clock::Time;
-use switchyard::import::{Imported, open_beside};
-use switchyard::scenario::{Scenario, ScenarioError, ServiceSpec};
+use switchyard_base::clock::Time;
+use switchyard_import::{Imported, open_beside};
+use switchyard_scenario::{Scenario, ScenarioError, ServiceSpec};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 

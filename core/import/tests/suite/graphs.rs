@@ -1,13 +1,13 @@
 //! DOT graphs as tools write them: which way their arrows point, and what their vertices are called.
 
-use switchyard::import::{Format, Imported, open, open_as};
+use switchyard_import::{Format, Imported, open, open_as};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// `name<those before it`, one word each, in the order of the file.
 fn shown(imported: &Imported) -> String {
     let tasks = imported.scenario.workload.iter().flat_map(|source| &source.tasks);
-    let task = |task: &switchyard::scenario::TaskSpec| {
+    let task = |task: &switchyard_scenario::TaskSpec| {
         let before = if task.after.is_empty() { String::new() } else { format!("<{}", task.after.join(",")) };
         format!("{}{before}", task.name.as_deref().unwrap_or("?"))
     };

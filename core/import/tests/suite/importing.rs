@@ -1,8 +1,8 @@
 //! Importing workloads: what is found in a file, and what is wrong with a bad one.
 
-use switchyard::clock::{Duration, Time};
-use switchyard::import::open;
-use switchyard::scenario::{Binding, Io, Scenario};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_import::open;
+use switchyard_scenario::{Binding, Io, Scenario};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -2,9 +2,9 @@
 
 use crate::manifests::{end, service};
 use std::fmt::Write;
-use switchyard::clock::Duration;
-use switchyard::import::{Imported, open};
-use switchyard::scenario::{EvictionDelay, Scenario, ServiceKind, Unsatisfied};
+use switchyard_base::clock::Duration;
+use switchyard_import::{Imported, open};
+use switchyard_scenario::{EvictionDelay, Scenario, ServiceKind, Unsatisfied};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,9 +1,9 @@
 //! Logs in the Standard Workload Format as archives have them, with odd headers and odd jobs.
 
-use switchyard::clock::{Duration, Time};
-use switchyard::ids::TaskId;
-use switchyard::import::{Imported, open};
-use switchyard::scenario::TaskSpec;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_import::{Imported, open};
+use switchyard_scenario::TaskSpec;
 use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

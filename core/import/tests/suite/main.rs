@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_import as switchyard;
-
 mod columns;
 mod compose;
 mod graphs;

@@ -1,9 +1,9 @@
 //! Importing containers and graphs: Compose files, Kubernetes manifests, WfCommons workflows and DOT graphs.
 
 use std::collections::BTreeMap;
-use switchyard::clock::{Duration, Time};
-use switchyard::import::{Imported, open};
-use switchyard::scenario::{
+use switchyard_base::clock::{Duration, Time};
+use switchyard_import::{Imported, open};
+use switchyard_scenario::{
     Amounts, Condition, Operator, Portion, RestartPolicy, Scenario, ServiceKind, ServiceSpec, TaintEffect,
     TolerationOperator, Unsatisfied,
 };

@@ -1,7 +1,7 @@
 //! The same file, saved and typed in the ways in which people and their programs do it, is the same scenario.
 
-use switchyard::import::open;
-use switchyard::scenario::Scenario;
+use switchyard_import::open;
+use switchyard_scenario::Scenario;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,9 +1,9 @@
 //! Tables of tasks as courses, simulators and spreadsheets write them: what is read, and what is said of the rest.
 
-use switchyard::clock::{Duration, Time};
-use switchyard::import::{open, table};
-use switchyard::scenario::TaskSpec;
-use switchyard::trace::{EventKind, Trace};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_import::{open, table};
+use switchyard_scenario::TaskSpec;
+use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

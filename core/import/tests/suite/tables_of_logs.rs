@@ -1,10 +1,10 @@
 //! Tables that are more than a list of tasks: what `sacct` prints, logs with dates and Unix times, and periodic task sets.
 
-use switchyard::clock::{Duration, Time};
-use switchyard::import::{Imported, open, table};
-use switchyard::policy::Policy;
-use switchyard::scenario::{Scenario, TaskSpec};
-use switchyard::trace::{EventKind, Trace};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::Policy;
+use switchyard_import::{Imported, open, table};
+use switchyard_scenario::{Scenario, TaskSpec};
+use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

@@ -1,10 +1,10 @@
 //! The laboratory through `Subject`: hunts, explorations, futures, files and links.
 
 use serde_json::Value;
-use switchyard::consensus::Consensus;
-use switchyard::lab::{Counterexample, Exploration, Limits, Subject, builtins};
-use switchyard::policy::Family as _;
+use switchyard_base::policy::Family as _;
+use switchyard_consensus::Consensus;
 use switchyard_diagram::{Judged, Language, Recording};
+use switchyard_laboratory::{Counterexample, Exploration, Limits, Subject, builtins};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -78,7 +78,7 @@ fn the_mistakes_that_only_have_keys_in_paxos_are_found_from_the_defaults_and_nam
 
 #[test]
 fn the_storyboard_of_a_scenario_shows_ballots_and_logs() {
-    let example = switchyard::consensus::multi_paxos::PROFILE.mistakes.last().unwrap().example;
+    let example = switchyard_consensus::multi_paxos::PROFILE.mistakes.last().unwrap().example;
     let verdict = hunt(&open(example), "", 1).unwrap().storyboard.pop().unwrap().en;
     assert!(verdict.contains("Safety violated: state machine safety"), "{verdict}");
     assert!(verdict.contains("n3: follower, ballot 1.1, log ["), "{verdict}");
@@ -181,9 +181,10 @@ fn a_sentence_about_a_figure_is_hunted_in_the_scheduler() {
         workload: [{arrivals: {deterministic: {every: 200ms}}, service: {fixed: 100ms}}]}";
     let catch = hunt(&open(calm), "p99 above 2 s", 200).unwrap();
     assert!(catch.steps >= 1 && catch.steps < catch.steps_before, "{catch:?}");
-    let mut world = switchyard::world::World::new(&switchyard::link::decode(&catch.link).unwrap().scenario).unwrap();
-    world.run(switchyard::link::decode(&catch.link).unwrap().at, &mut ());
-    assert!(switchyard::expect::figure(&world.view(), "all.response.p99") > Some(2.0));
+    let mut world =
+        switchyard_world::world::World::new(&switchyard_session::link::decode(&catch.link).unwrap().scenario).unwrap();
+    world.run(switchyard_session::link::decode(&catch.link).unwrap().at, &mut ());
+    assert!(switchyard_world::expect::figure(&world.view(), "all.response.p99") > Some(2.0));
 }
 
 #[test]
@@ -263,7 +264,7 @@ fn every_built_in_opens_in_both_languages_and_comes_back_from_its_link() {
     for builtin in builtins() {
         let (name, about) = (builtin.name, open(builtin.name).about());
         assert!(!about.summary.en.is_empty() && !about.summary.zh.is_ascii(), "{name}");
-        assert!(switchyard::builtin::scenario(name).is_none(), "the playground has a {name}, too");
+        assert!(switchyard_session::builtin::scenario(name).is_none(), "the playground has a {name}, too");
         let Some(shown) = open(name).recording().unwrap() else { continue };
         assert!(shown.facts.iter().all(|fact| !fact.en.contains("cannot be taken")), "{name}: {:?}", shown.facts);
         assert_eq!(recording(&format!("https://example.org/lab/#{}", about.link.unwrap())), shown, "{name}");

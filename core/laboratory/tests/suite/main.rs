@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_laboratory as switchyard;
-
 mod lab;
 mod progress;
 

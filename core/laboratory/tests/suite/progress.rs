@@ -3,11 +3,11 @@
 mod causes;
 mod finishing;
 
-use switchyard::clock::Time;
-use switchyard::export::{Report, summary};
-use switchyard::scenario::Scenario;
-use switchyard::trace::{Fingerprint, Sink};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_session::export::{Report, summary};
+use switchyard_trace::trace::{Fingerprint, Sink};
+use switchyard_world::world::World;
 
 fn parse(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))

@@ -4,7 +4,7 @@
 //! that a mail program wrapped is joined again where its checksum then matches. Outside mails, a line that is neither a code
 //! nor a code's name is a student without a code, so that no student is dropped unseen.
 
-use crate::exercise::name_in;
+use switchyard_session::exercise::name_in;
 
 /// What every code begins with.
 const START: &str = "SY1.";

@@ -1,9 +1,9 @@
 //! The class as tables and as CSV: a row for each code, or a gradebook with a row for each student.
 
 use super::{Class, ClassEntry, CodeVerdict};
-use crate::export::text_cell;
 use crate::markup::{Markup, element, row, table, text};
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_session::export::text_cell;
 
 /// The most exercises of a gradebook. Its size is their number times the students'.
 const EXERCISES_MAX: usize = 200;

@@ -2,10 +2,10 @@
 //!
 //! The choices are read off a finished schedule. They show the working, and where a tie had to be broken.
 
-use crate::clock::Time;
 use crate::jobs::{Discipline, Job, Plan, Rules, Schedule};
 use crate::markup::Lang;
-use crate::policy::Policy;
+use switchyard_base::clock::Time;
+use switchyard_base::policy::Policy;
 
 /// A discipline of the table of jobs, or highest response ratio next, which exams ask for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

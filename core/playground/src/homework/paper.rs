@@ -2,10 +2,10 @@
 
 use super::method::{Choice, Method};
 use super::{Homework, Sheet, mean_weighted, walk, weighted};
-use crate::clock::Duration;
 use crate::jobs::table::{Column, number, rows};
 use crate::jobs::{Discipline, Job, Plan, Schedule, Times};
 use crate::markup::{Lang, Markup, element, row, table, text};
+use switchyard_base::clock::Duration;
 
 /// The bars of a Gantt chart by their widths. A page's policy allows no style attribute, and a bar needs room for its name.
 const BARS: [&str; 8] = ["li.w1", "li.w2", "li.w3", "li.w4", "li.w5", "li.w6", "li.w7", "li.w8"];

@@ -9,10 +9,10 @@
 
 use super::difficulty::Difficulty;
 use super::method::Method;
-use crate::clock::{Duration, Time};
 use crate::jobs::{Job, Rules, Schedule};
-use crate::rng::Rng;
 use std::ops::RangeInclusive;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::rng::Rng;
 
 /// The changes that are tried between two sheets, for each job: at least, and before the search gives up.
 const TRIES_MIN: usize = 12;

@@ -4,8 +4,8 @@
 //! have one.
 
 use super::{Job, LONGEST_NAME, Plan, Rules};
-use crate::clock::{Duration, Time};
-use crate::import::table::{ColumnMap, TableError};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_import::table::{ColumnMap, TableError};
 
 /// A column of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -144,12 +144,12 @@ fn whole(text: &str) -> Option<i32> {
 
 /// The rows of a text that was pasted: from a spreadsheet, a table of a page, an exercise's text.
 ///
-/// A table whose header names its columns is read as files of tables are ([`crate::import::table`]). Without one, lines are
+/// A table whose header names its columns is read as files of tables are ([`switchyard_import::table`]). Without one, lines are
 /// rows, and so are `P1 0 8, P2 1 4` and `P1 0 8; P2 1 4` in a single line; the columns have the order of the table, and
 /// jobs that are only numbers have no names.
 #[must_use]
 pub fn pasted(text: &str) -> Vec<Row> {
-    if let Ok(table) = crate::import::table::read(text) {
+    if let Ok(table) = switchyard_import::table::read(text) {
         return table.tasks.iter().map(|task| row(&Job::of(task))).collect();
     }
     let lines: Vec<Vec<&str>> = split_lines(text).into_iter().map(cells).filter(|cells| !cells.is_empty()).collect();
@@ -167,7 +167,7 @@ pub fn pasted(text: &str) -> Vec<Row> {
 /// A table whose headings the user has mapped, as lines that [`pasted`] reads without a header.
 #[doc(hidden)]
 pub fn mapped(text: &str, map: &ColumnMap) -> Result<String, TableError> {
-    let table = crate::import::table::read_mapped(text, map)?;
+    let table = switchyard_import::table::read_mapped(text, map)?;
     Ok(table.tasks.iter().map(|task| row(&Job::of(task)).join("\t") + "\n").collect())
 }
 

@@ -1,9 +1,9 @@
 //! The class table: names and codes as they are pasted, their verdicts, and the CSV.
 
-use switchyard::class::{Class, CodeVerdict};
-use switchyard::exercise::{Assignment, puzzle};
-use switchyard::markup::Lang;
-use switchyard::scenario::{Step, from_text};
+use switchyard_playground::class::{Class, CodeVerdict};
+use switchyard_playground::markup::Lang;
+use switchyard_scenario::{Step, from_text};
+use switchyard_session::exercise::{Assignment, puzzle};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

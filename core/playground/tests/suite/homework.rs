@@ -1,8 +1,8 @@
 //! Homework: the sheets stay as they were handed out, are as difficult as the table, and show their working.
 
 use serde_json::Value;
-use switchyard::homework::{Homework, HomeworkOptions};
-use switchyard::markup::Lang;
+use switchyard_playground::homework::{Homework, HomeworkOptions};
+use switchyard_playground::markup::Lang;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,8 +1,8 @@
 //! Tables of jobs on one processor: what textbooks print, and what a link carries.
 
-use switchyard::clock::{Duration, Time};
-use switchyard::jobs::table::{self, Column, Fault};
-use switchyard::jobs::{Discipline, Job, Plan, Rules};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_playground::jobs::table::{self, Column, Fault};
+use switchyard_playground::jobs::{Discipline, Job, Plan, Rules};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -80,7 +80,7 @@ fn a_scenario_carries_its_jobs() {
             assert_eq!(Plan::of(&scenario, rules).as_ref(), Some(&plan), "{discipline:?}");
         }
     }
-    let other = switchyard::builtin::scenario("convoy-fcfs").unwrap();
+    let other = switchyard_session::builtin::scenario("convoy-fcfs").unwrap();
     assert_eq!(Plan::of(&other, Rules::default()), None);
 }
 

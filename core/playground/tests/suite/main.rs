@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_playground as switchyard;
-
 mod class;
 mod homework;
 mod jobs;

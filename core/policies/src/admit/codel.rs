@@ -4,8 +4,8 @@
 //! with at most one other behind it is never dropped. The rule is made for senders that slow down, which an open loop does not.
 
 use super::{Admitter, Head};
-use crate::clock::{Duration, Time};
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "codel",

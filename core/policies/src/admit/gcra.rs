@@ -4,9 +4,9 @@
 //! a bucket of 1 + `tolerance` / `interval` tokens. A refused attempt moves nothing.
 
 use super::{Admitter, Arrival, unless};
-use crate::clock::{Duration, Time};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param, Values};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "gcra",

@@ -4,8 +4,8 @@
 //! One that leaves at this very moment does not count as waiting.
 
 use super::{Admitter, Arrival, RATE};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "leaky_bucket",

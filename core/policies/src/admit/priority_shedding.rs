@@ -4,8 +4,8 @@
 //! further level at half the length of the one before. A share `reserve` of all attempts counts as priority 0, so that no level starves.
 
 use super::{Admitter, Arrival, unless};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "priority_shedding",

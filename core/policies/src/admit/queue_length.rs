@@ -4,8 +4,8 @@
 //! clients' timeout, no work is done for a client that has left.
 
 use super::{Admitter, Arrival, unless};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "queue_length",

@@ -4,8 +4,8 @@
 //! count of arrivals since the last drop, which spaces drops evenly. The paper's decay during idle time is left out.
 
 use super::{Admitter, Arrival, unless};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param, Values};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "red",

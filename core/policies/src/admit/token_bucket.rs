@@ -4,9 +4,9 @@
 //! token that is complete at this very moment counts.
 
 use super::{Admitter, Arrival, RATE, unless};
-use crate::clock::Time;
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param, Values};
+use switchyard_base::clock::Time;
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "token_bucket",

@@ -15,11 +15,11 @@
 //! with the defaults of their parameters, see every completion, and draw from one stream.
 
 use super::{BalancePolicy, Balancer, Context, NodeState, Request};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, TaskId};
-use crate::policy::{Entry, Measure, Param, ParamKind};
-use crate::rng::Rng;
 use std::collections::BTreeMap;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::rng::Rng;
 
 /// What may be an arm.
 const ARMS: &[&str] = &[

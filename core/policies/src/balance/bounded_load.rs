@@ -10,8 +10,8 @@
 use super::hash::RingHash;
 use super::ring_hash::{HASH, MINIMUM_RING_SIZE, RingHashing};
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure, Param, ParamKind, Values};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "bounded_load",

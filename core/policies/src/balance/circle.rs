@@ -4,7 +4,7 @@ use super::hash::{CRC32, RingHash};
 use super::ring::{POINTS_MAX, Ring};
 use super::walk::in_service;
 use super::{BalancePolicy, Key, NodeState, bounded_load, ketama, ring_hash};
-use crate::ids::NodeId;
+use switchyard_base::ids::NodeId;
 
 /// The ring that a balancer makes of some nodes.
 #[derive(Clone, Debug)]

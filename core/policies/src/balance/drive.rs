@@ -1,11 +1,11 @@
 //! A balancer driven by hand, for the tests of the leaves. Nodes are called a, b, c, ...; regions lie on a line.
 
 use super::{Balance, Balancer, Context, Key, NodeState, Request};
-use crate::candidate::Who;
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, RegionId, Resources, TaskId};
-use crate::rng::Rng;
 use crate::testing::built;
+use switchyard_base::candidate::Who;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
+use switchyard_base::rng::Rng;
 
 pub(crate) struct Driver {
     balancer: Box<dyn Balancer>,
@@ -98,7 +98,7 @@ pub(crate) fn nodes(weights: &[u32]) -> Vec<NodeState> {
 mod tests {
     use super::*;
     use crate::balance::Balance;
-    use crate::policy::Family;
+    use switchyard_base::policy::Family;
 
     #[test]
     fn no_balancer_chooses_when_there_is_nobody_to_choose() {

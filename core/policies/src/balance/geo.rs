@@ -5,9 +5,9 @@
 //! region when the nearest is full or unhealthy is left out: a node without room simply cannot be chosen.
 
 use super::{Balancer, Context, NodeState, Request};
-use crate::clock::Duration;
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "geo",
@@ -44,7 +44,7 @@ impl Balancer for Geo {
 mod tests {
     use crate::balance::Request;
     use crate::balance::drive::{Driver, nodes, request};
-    use crate::ids::RegionId;
+    use switchyard_base::ids::RegionId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -6,8 +6,8 @@
 //! tell is farther than any other. Cables do not run as crows fly: see `geo` for the nearest by latency.
 
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 /// The earth's mean radius.
 pub const EARTH_KM: f64 = 6_371.008_8;
@@ -65,7 +65,7 @@ mod tests {
     use super::central_angle;
     use crate::balance::Request;
     use crate::balance::drive::{Driver, nodes, request};
-    use crate::ids::RegionId;
+    use switchyard_base::ids::RegionId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

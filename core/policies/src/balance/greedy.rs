@@ -7,8 +7,8 @@
 //! looking at several tasks before giving out the first (min-min, max-min).
 
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "greedy",
@@ -54,7 +54,7 @@ fn expected_micros(request: &Request, node: &NodeState) -> i64 {
 #[cfg(test)]
 mod tests {
     use crate::balance::drive::{Driver, nodes, request};
-    use crate::clock::Duration;
+    use switchyard_base::clock::Duration;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

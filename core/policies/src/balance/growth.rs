@@ -2,11 +2,11 @@
 
 use super::drive::{nodes, request};
 use super::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, TaskId};
-use crate::policy::Family;
-use crate::rng::Rng;
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::policy::Family;
+use switchyard_base::rng::Rng;
 use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
 
 const TURNS: u64 = 200;

@@ -10,8 +10,8 @@
 use super::hash::xxhash64;
 use super::walk::{first, in_service};
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 const TRIES: u64 = 20;
 

@@ -11,8 +11,8 @@ use super::hash::CRC32;
 use super::ring::{POINTS_MAX, Point, Ring};
 use super::walk::{Members, first, in_service};
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 /// Points on the ring for each unit of weight.
 pub const POINTS: u64 = 160;

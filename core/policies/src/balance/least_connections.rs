@@ -8,10 +8,10 @@
 use super::smooth_weighted_round_robin::Turns;
 use super::tiers::{self, Tiers};
 use super::{Balancer, Context, NodeState, Request};
-use crate::candidate::CANDIDATES;
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
 use std::cmp::Ordering;
+use switchyard_base::candidate::CANDIDATES;
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "least_connections",

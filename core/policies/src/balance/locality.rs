@@ -3,10 +3,10 @@
 
 use super::least_connections::compare;
 use super::{Context, NodeState};
-use crate::clock::Duration;
-use crate::ids::{NodeId, RegionId};
-use crate::order::sort_by_key;
-use crate::policy::{Param, ParamKind};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, RegionId};
+use switchyard_base::order::sort_by_key;
+use switchyard_base::policy::{Param, ParamKind};
 
 /// By how much a region can do more than its share.
 pub(super) const OVERPROVISIONING_FACTOR: Param = Param {

@@ -13,8 +13,8 @@ use super::locality::{
     HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities, percent,
 };
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::{NodeId, RegionId};
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::{NodeId, RegionId};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "locality_weighted",
@@ -77,7 +77,7 @@ impl Balancer for LocalityWeighted {
 mod tests {
     use crate::balance::NodeState;
     use crate::balance::drive::{nodes, shares};
-    use crate::ids::RegionId;
+    use switchyard_base::ids::RegionId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -8,8 +8,8 @@
 //! divisor are those of the nodes that can be chosen; when a threshold is above all of them, a new cycle begins.
 
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "lvs_weighted_round_robin",

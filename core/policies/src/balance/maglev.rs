@@ -12,12 +12,12 @@
 use super::hash::xxhash64;
 use super::walk::{Members, first};
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::order::Sort as _;
-use crate::policy::{Entry, Measure, Param, ParamKind};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::sync::Arc;
+use switchyard_base::ids::NodeId;
+use switchyard_base::order::Sort as _;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "maglev",

@@ -10,8 +10,8 @@ use super::hash::CRC32;
 use super::smooth_weighted_round_robin::Turns;
 use super::walk::in_service;
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 const TRIES: u32 = 20;
 

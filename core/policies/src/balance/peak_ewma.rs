@@ -13,9 +13,9 @@
 
 use super::power_of_d_choices::{CHOICES_MAX, distinct};
 use super::{Balancer, Context, NodeState, Request};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, TaskId};
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 /// Costs more than any response time.
 const PENALTY: f64 = 1e18;
@@ -141,8 +141,8 @@ impl Balancer for PeakEwma {
 mod tests {
     use super::Average;
     use crate::balance::drive::{Driver, nodes};
-    use crate::clock::{Duration, SECOND, Time};
-    use crate::ids::NodeId;
+    use switchyard_base::clock::{Duration, SECOND, Time};
+    use switchyard_base::ids::NodeId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

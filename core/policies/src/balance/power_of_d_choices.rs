@@ -9,9 +9,9 @@
 
 use super::least_connections::compare;
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure, Param, ParamKind};
-use crate::rng::Rng;
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::rng::Rng;
 
 /// The most nodes that can be asked to be drawn.
 pub(super) const CHOICES_MAX: i64 = 100;

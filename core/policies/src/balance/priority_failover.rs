@@ -14,8 +14,8 @@ use super::locality::{
     percent, percents,
 };
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "priority_failover",
@@ -93,7 +93,7 @@ mod tests {
     use crate::balance::NodeState;
     use crate::balance::Request;
     use crate::balance::drive::{Driver, nodes, request};
-    use crate::ids::RegionId;
+    use switchyard_base::ids::RegionId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -9,8 +9,8 @@
 
 use super::hash::murmur3;
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "rendezvous",

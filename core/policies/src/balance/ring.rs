@@ -3,9 +3,9 @@
 //! Karger et al., *Consistent Hashing and Random Trees* (1997). Where the points lie is for those to say who make
 //! rings.
 
-use crate::ids::NodeId;
-use crate::order::sort_by_key;
 use std::sync::Arc;
+use switchyard_base::ids::NodeId;
+use switchyard_base::order::sort_by_key;
 
 /// The most points of a ring.
 pub const POINTS_MAX: u64 = 1 << 20;

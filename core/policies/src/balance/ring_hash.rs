@@ -11,8 +11,8 @@ use super::hash::{HASHES, RingHash};
 use super::ring::{POINTS_MAX, Point, Ring};
 use super::walk::{Members, first, in_service};
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 /// Which hash a ring is made with.
 pub(super) const HASH: Param = Param {

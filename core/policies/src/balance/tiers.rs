@@ -4,9 +4,9 @@
 //! then takes time in the logarithm of the nodes, and is the one that a pass over all of them makes.
 
 use super::NodeState;
-use crate::ids::NodeId;
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
+use switchyard_base::ids::NodeId;
 
 /// Unfinished tasks, and weight.
 type Load = (u32, u32);

@@ -2,7 +2,7 @@
 //! first cannot be chosen.
 
 use super::{Context, NodeState};
-use crate::ids::NodeId;
+use switchyard_base::ids::NodeId;
 
 /// The most other nodes that are noted beside the chosen one, and how far they are looked for.
 const NOTED: usize = 3;

@@ -8,8 +8,8 @@
 //! chosen joins anew.
 
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "weighted_least_request",

@@ -6,8 +6,8 @@
 //! time (Walker's alias method) are left out, since who can be chosen changes all the time.
 
 use super::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "weighted_random",

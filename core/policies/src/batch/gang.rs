@@ -6,7 +6,7 @@
 //!
 //! Only `solve` uses this; the gangs of a run are admitted by the world's batch scheduler.
 
-use crate::clock::{Duration, Time};
+use switchyard_base::clock::{Duration, Time};
 
 /// A job whose members need a slot each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,7 +71,7 @@ pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Optio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -5,7 +5,7 @@
 //! to others. A share is taken back where the paths of two queues part: the claimant's side stays within its guarantee, and the
 //! other side is above its own. Left out: limits per user, and guarantees per resource.
 
-use crate::order::Sort as _;
+use switchyard_base::order::Sort as _;
 
 /// Shares closer than this are equal: they are quotients of integers.
 const EPSILON: f64 = 1e-9;

@@ -7,7 +7,7 @@
 //!
 //! Only `solve` uses this; a run reclaims by dominant shares, in the world's batch scheduler.
 
-use crate::order::Sort as _;
+use switchyard_base::order::Sort as _;
 
 /// What asks for quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

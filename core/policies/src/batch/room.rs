@@ -4,9 +4,9 @@
 //! backfilling's (Lifka 1995) over several nodes: it begins when enough running tasks are predicted to have ended, and a later
 //! task may start if it ends before that or leaves enough room then.
 
-use crate::clock::Time;
-use crate::ids::{NodeId, Resources};
-use crate::order::sort_by_key;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, Resources};
+use switchyard_base::order::sort_by_key;
 
 /// What is free by node; `None` for a node that takes nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]

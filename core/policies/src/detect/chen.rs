@@ -4,8 +4,8 @@
 //! that moment, where a timeout moves with it. A heartbeat that was overtaken is ignored.
 
 use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
-use crate::clock::Time;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::Time;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "chen",

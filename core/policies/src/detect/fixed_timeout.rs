@@ -4,8 +4,8 @@
 //! `detect: {heartbeat, timeout}` does, and the run has the figures of a detector besides.
 
 use super::{Detector, HEARTBEAT, Method, Monitor};
-use crate::clock::Time;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::Time;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "fixed_timeout",

@@ -5,8 +5,8 @@
 
 use super::swim::Status;
 use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog};
-use crate::clock::{Duration, Time};
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "gossip",

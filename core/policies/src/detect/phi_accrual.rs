@@ -6,9 +6,9 @@
 //! deviation, so the other two err more often than a low threshold says.
 
 use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
-use crate::clock::Time;
-use crate::policy::{Entry, Measure, Param, Values};
 use std::f64::consts::{LN_10, SQRT_2, TAU};
+use switchyard_base::clock::Time;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "phi_accrual",
@@ -127,10 +127,10 @@ impl Monitor for Accrual {
 #[cfg(test)]
 mod tests {
     use crate::{
-        clock::Time,
         detect::{Detection, Method},
         testing::built,
     };
+    use switchyard_base::clock::Time;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -8,9 +8,9 @@
 //! confirmed member, which mends partitions. Round-robin probing and Lifeguard are left out.
 
 use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog};
-use crate::clock::{Duration, Time};
-use crate::policy::{Entry, Measure, Param};
 use std::collections::{BTreeMap, VecDeque};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "swim",

@@ -4,9 +4,9 @@
 //! the limit is in use. The limit stays between `min` and `max`.
 
 use super::{Call, Ended, Gate, Permit, floor};
-use crate::clock::Duration;
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::Duration;
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "aimd",
@@ -63,7 +63,7 @@ mod tests {
     #[test]
     fn it_rises_by_one_and_falls_by_a_tenth() {
         let mut aimd = Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow: Duration::SECOND };
-        let now = crate::clock::Time::ZERO;
+        let now = switchyard_base::clock::Time::ZERO;
         let limits = [true, true, false, false].map(|ok| {
             aimd.on_ended(&Ended { sent: now, now, ok, in_flight: 60 });
             aimd.limit

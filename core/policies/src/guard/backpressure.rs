@@ -4,9 +4,9 @@
 //! the client's buffer. In a chain a layer that waits keeps its own caller's credit, so the queue forms at the first client.
 
 use super::{Call, Gate, Permit};
-use crate::clock::Duration;
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::Duration;
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "backpressure",

@@ -4,9 +4,9 @@
 //! attempt that times out frees its place, although the server may still work on it.
 
 use super::{Call, Gate, Permit};
-use crate::clock::Duration;
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::Duration;
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "bulkhead",

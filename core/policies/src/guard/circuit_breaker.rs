@@ -5,10 +5,10 @@
 //! whole second and those before it.
 
 use super::{Call, Circuit, Ended, Gate, Permit};
-use crate::clock::{Duration, SECOND, Time};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "circuit_breaker",

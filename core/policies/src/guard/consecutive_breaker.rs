@@ -4,9 +4,9 @@
 //! closed, starts with counts of zero and ignores calls that were sent before. `ratio` is the other rule of its documentation.
 
 use super::{Call, Circuit, Ended, Gate, Permit};
-use crate::clock::{Duration, Time};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param, Values};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "consecutive_breaker",

@@ -4,8 +4,8 @@
 //! at once leave little in flight, so it does not slow their retries.
 
 use super::{Call, Gate, Permit, floor};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param, Values};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "envoy_budget",

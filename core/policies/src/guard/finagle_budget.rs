@@ -4,10 +4,10 @@
 //! the reserve returns. The original keeps ten slices of time; here a slice is a thousandth of `ttl`.
 
 use super::{Call, Gate, Permit, floor};
-use crate::clock::{Duration, Time};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "finagle_budget",

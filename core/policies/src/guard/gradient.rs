@@ -5,9 +5,9 @@
 //! measures it from time to time with few calls in flight.
 
 use super::{Call, Ended, Gate, Permit, floor};
-use crate::clock::{Duration, Time};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param, Values};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "gradient",

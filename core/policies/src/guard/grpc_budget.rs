@@ -4,8 +4,8 @@
 //! Tokens are counted in thousandths, as proposal A6 asks.
 
 use super::{Call, Ended, Gate, Permit, floor};
-use crate::failure::Failure;
-use crate::policy::{Entry, Measure, Param, Values};
+use switchyard_base::failure::Failure;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "grpc_budget",

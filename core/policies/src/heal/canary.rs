@@ -5,8 +5,8 @@
 //! workers, so harm that comes only with the full load goes unseen.
 
 use super::{Context, Healer, Remedy, Signal};
-use crate::clock::{Duration, Time};
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "canary",
@@ -80,11 +80,8 @@ impl Healer for Canary {
 
 #[cfg(test)]
 mod tests {
-    use crate::{
-        clock::Duration,
-        heal::{Signal, healed},
-        ids::NodeId,
-    };
+    use crate::heal::{Signal, healed};
+    use switchyard_base::{clock::Duration, ids::NodeId};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

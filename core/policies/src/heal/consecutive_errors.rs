@@ -5,8 +5,8 @@
 
 use super::ejection::{BASE, CAP, Ejections, INTERVAL, PERCENT, SLOW};
 use super::{Context, Healer, Signal};
-use crate::clock::Time;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::Time;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "consecutive_errors",
@@ -54,11 +54,8 @@ impl Healer for Consecutive {
 
 #[cfg(test)]
 mod tests {
-    use crate::{
-        clock::Duration,
-        heal::{Signal, healed},
-        ids::NodeId,
-    };
+    use crate::heal::{Signal, healed};
+    use switchyard_base::{clock::Duration, ids::NodeId};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

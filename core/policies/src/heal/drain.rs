@@ -4,8 +4,8 @@
 //! budgets. It gets work again when it is back from its failure. At most `nodes` workers are drained at once, as predictions err.
 
 use super::{Context, Healer, Remedy, Signal};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "drain",

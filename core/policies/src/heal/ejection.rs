@@ -3,9 +3,9 @@
 //! A worker returns at a sweep, not when its time is over. Envoy's panic mode is left out.
 
 use super::{Context, Remedy};
-use crate::clock::{Duration, Time};
-use crate::ids::NodeId;
-use crate::policy::{Param, Values};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Param, Values};
 
 pub(super) const INTERVAL: Param = Param::millis("interval", 1, 10_000, "The time between two sweeps.");
 pub(super) const BASE: Param =

@@ -4,8 +4,8 @@
 //! the newest tasks first. The budget is `tasks` in each `interval`.
 
 use super::{Context, Healer, Remedy, Signal};
-use crate::clock::{Duration, Time};
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "migrate",

@@ -4,7 +4,7 @@
 //! shares its workers with a poisonous one may be caught too.
 
 use super::{Context, Healer, Remedy, Signal};
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "quarantine",
@@ -31,10 +31,8 @@ impl Healer for Quarantine {
 
 #[cfg(test)]
 mod tests {
-    use crate::{
-        heal::{Signal, healed},
-        ids::TaskId,
-    };
+    use crate::heal::{Signal, healed};
+    use switchyard_base::ids::TaskId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -5,10 +5,10 @@
 //! to answer is restarted too, and loses its work.
 
 use super::{Context, Healer, Remedy, Signal};
-use crate::clock::{Duration, Time};
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure, Param};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "restart",

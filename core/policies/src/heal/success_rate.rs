@@ -5,10 +5,10 @@
 
 use super::ejection::{BASE, CAP, Ejections, INTERVAL, PERCENT, SLOW};
 use super::{Context, Healer, Signal};
-use crate::clock::Time;
-use crate::ids::NodeId;
-use crate::policy::{Entry, Measure, Param, Values};
 use std::mem::take;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::NodeId;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "success_rate",
@@ -88,11 +88,8 @@ impl Healer for SuccessRate {
 
 #[cfg(test)]
 mod tests {
-    use crate::{
-        clock::Duration,
-        heal::{Signal, healed},
-        ids::NodeId,
-    };
+    use crate::heal::{Signal, healed};
+    use switchyard_base::{clock::Duration, ids::NodeId};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -6,8 +6,8 @@
 
 use super::mapping::time;
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::optimize::assignment::assign;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_algorithms::optimize::assignment::assign;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "assignment",
@@ -61,8 +61,8 @@ impl Placer for Assignment {
 
 #[cfg(test)]
 mod tests {
-    use crate::ids::NodeId;
     use crate::place::mapping::places;
+    use switchyard_base::ids::NodeId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -5,7 +5,7 @@
 //! told by the world, so this rule never places anything itself.
 
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "balancer",

@@ -4,10 +4,10 @@
 //! something does not fit any more, a new plan is made.
 
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::clock::Time;
-use crate::ids::{NodeId, TaskId};
-use crate::policy::Values;
 use std::collections::VecDeque;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_base::policy::Values;
 
 /// What a search comes to.
 pub(super) struct Plan {

@@ -6,7 +6,7 @@
 
 use super::size::{Order, PARAMS, left};
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "best_fit",

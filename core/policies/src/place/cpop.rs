@@ -6,8 +6,8 @@
 
 use super::Placer;
 use super::plan::Planner;
-use crate::optimize::heft::Dag;
-use crate::policy::{Entry, Measure};
+use switchyard_algorithms::optimize::heft::Dag;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "cpop",
@@ -21,8 +21,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::ids::NodeId;
     use crate::place::plan::places;
+    use switchyard_base::ids::NodeId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -5,7 +5,7 @@
 
 use super::size::{Order, PARAMS};
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "first_fit",

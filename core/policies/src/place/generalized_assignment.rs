@@ -3,16 +3,16 @@
 //!
 //! Fisher, Jaikumar and Van Wassenhove (1986): every task has a price, every node fills itself with the tasks that are
 //! worth more to it than they take, a knapsack each, and prices move until the nodes agree; where they do not, every
-//! node is tried ([`crate::optimize::generalized_assignment`]). Exact within a number of steps; what the prices say is a
+//! node is tried ([`switchyard_algorithms::optimize::generalized_assignment`]). Exact within a number of steps; what the prices say is a
 //! bound, so a decision tells whether its plan is proved best, and else how far it may be from that. Where the optimal
 //! assignment gives each node one task, this gives it several. What comes later is left out.
 
 use super::Placer;
 use super::batch::{Batched, Plan};
 use super::running::{Answer, PARAMS, Question};
-use crate::optimize::Budget;
-use crate::optimize::generalized_assignment::search;
-use crate::policy::{Entry, Measure};
+use switchyard_algorithms::optimize::Budget;
+use switchyard_algorithms::optimize::generalized_assignment::search;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "generalized_assignment",
@@ -48,8 +48,8 @@ fn plan(question: &Question) -> Option<Plan> {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::candidate::Verdict;
     use crate::place::pack::{decide, node, request};
+    use switchyard_base::candidate::Verdict;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -6,9 +6,9 @@
 //! are counted together; whether the rest fits too is seen to task by task.
 
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::optimize::Budget;
-use crate::optimize::knapsack::knapsack;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_algorithms::optimize::Budget;
+use switchyard_algorithms::optimize::knapsack::knapsack;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "knapsack",
@@ -57,10 +57,10 @@ impl Placer for Knapsack {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::clock::{Duration, Time};
-    use crate::ids::NodeId;
     use crate::place::pack::{node, request};
-    use crate::rng::Rng;
+    use switchyard_base::clock::{Duration, Time};
+    use switchyard_base::ids::NodeId;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

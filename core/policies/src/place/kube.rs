@@ -9,11 +9,11 @@
 //! - `NodeResourcesBalancedAllocation`: 100 less the standard deviation of the parts that would be taken.
 //!
 //! Resources that a node does not have do not count. Labels, taints and neighbours are left out: tasks say nothing of
-//! them. [`crate::kube`] has the whole; a test holds this against it.
+//! them. [`switchyard_algorithms::kube`] has the whole; a test holds this against it.
 
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::kube::{Plugin, Profile, SCORE_MAX, Strategy};
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_algorithms::kube::{Plugin, Profile, SCORE_MAX, Strategy};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "kube",
@@ -108,10 +108,10 @@ impl Placer for Kube {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ids::Resources;
-    use crate::kube::{Container, Node, PodTemplate, Quantities, Scheduler};
     use crate::place::pack::{node, pack, request};
-    use crate::rng::Rng;
+    use switchyard_algorithms::kube::{Container, Node, PodTemplate, Quantities, Scheduler};
+    use switchyard_base::ids::Resources;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -3,7 +3,7 @@
 //!
 //! Shmoys and Tardos, *An Approximation Algorithm for the Generalized Assignment Problem* (1993), section 2, round the
 //! solution of this program. Here a task takes the same processors on every node, so the program is a transportation
-//! problem, solved in whole numbers ([`crate::optimize::transport`]) with no need of a simplex method. Split tasks are
+//! problem, solved in whole numbers ([`switchyard_algorithms::optimize::transport`]) with no need of a simplex method. Split tasks are
 //! rounded one after the other, in the queue's order, to the node with room where they are shortest, and not by the
 //! paper's matching, under which nodes may be overfull. The program's value is a bound, so a decision tells how far its
 //! plan may be from the best. Nothing is searched for, so it takes many tasks where the exact rule runs out of steps.
@@ -11,10 +11,10 @@
 use super::Placer;
 use super::batch::{Batched, Plan};
 use super::running::{Answer, PARAMS, Question};
-use crate::optimize::Budget;
-use crate::optimize::transport::transport;
-use crate::order::Sort as _;
-use crate::policy::{Entry, Measure};
+use switchyard_algorithms::optimize::Budget;
+use switchyard_algorithms::optimize::transport::transport;
+use switchyard_base::order::Sort as _;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "linear_relaxation",
@@ -69,8 +69,8 @@ fn plan(question: &Question) -> Option<Plan> {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::candidate::Verdict;
     use crate::place::pack::{decide, node, request};
+    use switchyard_base::candidate::Verdict;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -2,8 +2,8 @@
 //! more came, and of that the tasks are given out that can start now. The next decision maps anew.
 
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::optimize::list::{Rule, map};
-use crate::policy::{Param, ParamKind, Values};
+use switchyard_algorithms::optimize::list::{Rule, map};
+use switchyard_base::policy::{Param, ParamKind, Values};
 
 /// The time of a task on a machine that can never run it, in microseconds: above 30 years.
 const NEVER: u64 = 1 << 50;
@@ -90,18 +90,18 @@ fn ready(node: &NodeState) -> u64 {
 
 /// The nodes of some tasks in the order of their ids, for the tests of the leaves.
 #[cfg(test)]
-pub(super) fn places(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<crate::ids::NodeId> {
-    use crate::clock::{Duration, Time};
-    use crate::ids::NodeId;
+pub(super) fn places(policy: &str, works: &[u64], speeds: &[u32]) -> Vec<switchyard_base::ids::NodeId> {
     use crate::place::PlacePolicy;
     use crate::place::pack::{node, request};
+    use switchyard_base::clock::{Duration, Time};
+    use switchyard_base::ids::NodeId;
     let mut placer = PlacePolicy::new(policy).unwrap().build();
     let node = |(id, speed): (usize, &u32)| NodeState { speed: speed * 1_000, ..node(id as u16, 1) };
     let mut nodes: Vec<NodeState> = speeds.iter().enumerate().map(node).collect();
     let task = |(id, work): (usize, &u64)| Request { work: Duration::from_secs(*work), ..request(id as u32, 1) };
     let mut waiting: Vec<Request> = works.iter().enumerate().map(task).collect();
     let mut places = vec![NodeId(0); works.len()];
-    let mut rng = crate::rng::Rng::stream(1, "place");
+    let mut rng = switchyard_base::rng::Rng::stream(1, "place");
     let mut running: Vec<(Time, Request, NodeId)> = Vec::new();
     let mut now = Time::ZERO;
     while !waiting.is_empty() {

@@ -2,14 +2,14 @@
 //!
 //! The variable-sized bin packing of Friesen and Langston (1986), with several resources: sets of nodes are met in the
 //! order of what they must cost at least, and the first that all can be packed into is the cheapest
-//! ([`crate::optimize::min_cost`]). A node costs what the scenario says an hour of it costs; one that has tasks already
+//! ([`switchyard_algorithms::optimize::min_cost`]). A node costs what the scenario says an hour of it costs; one that has tasks already
 //! costs nothing more. It stops after so many steps, so a decision tells whether its plan is proved cheapest, and else
 //! how far it may be from that. How long tasks run is left out.
 
 use super::Placer;
 use super::batch::Batched;
 use super::opening::{PARAMS, cheapest};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "min_cost",
@@ -24,8 +24,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::candidate::Verdict;
     use crate::place::pack::{decide, node, request};
+    use switchyard_base::candidate::Verdict;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

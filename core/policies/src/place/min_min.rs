@@ -6,8 +6,8 @@
 
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};
-use crate::optimize::list::Rule;
-use crate::policy::{Entry, Measure};
+use switchyard_algorithms::optimize::list::Rule;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "min_min",
@@ -21,8 +21,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::ids::NodeId;
     use crate::place::mapping::places;
+    use switchyard_base::ids::NodeId;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -4,12 +4,12 @@
 
 use super::batch::Plan;
 use super::{NodeState, Request};
-use crate::ids::Resources;
-use crate::optimize::Budget;
-use crate::optimize::min_cost::{NODES_MAX, Node, search};
-use crate::order::Sort as _;
-use crate::policy::{Param, ParamKind};
 use std::cmp::Reverse;
+use switchyard_algorithms::optimize::Budget;
+use switchyard_algorithms::optimize::min_cost::{NODES_MAX, Node, search};
+use switchyard_base::ids::Resources;
+use switchyard_base::order::Sort as _;
+use switchyard_base::policy::{Param, ParamKind};
 
 pub(super) const PARAMS: &[Param] = &[Param {
     key: "window",

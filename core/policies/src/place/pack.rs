@@ -2,10 +2,10 @@
 
 use super::{Context, NodeState, PlacePolicy, Request};
 use crate::balance::Key;
-use crate::candidate::Candidate;
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, RegionId, Resources, TaskId};
-use crate::rng::Rng;
+use switchyard_base::candidate::Candidate;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
+use switchyard_base::rng::Rng;
 
 /// Places tasks that need so many processors each on three nodes of `capacity`; the node of each, counted from 1.
 /// Panics when one has to wait.

@@ -8,10 +8,10 @@
 use super::mapping::time;
 use super::{Context, NodeState, Outline, Placement, Placer, Request};
 use crate::balance::Key;
-use crate::ids::{NodeId, RegionId, TaskId};
-use crate::optimize::heft::{Dag, Schedule};
-use crate::order::Sort as _;
 use std::sync::Arc;
+use switchyard_algorithms::optimize::heft::{Dag, Schedule};
+use switchyard_base::ids::{NodeId, RegionId, TaskId};
+use switchyard_base::order::Sort as _;
 
 /// A schedule is made for at most so many pairs of a task and a node.
 const PAIRS: usize = 4_000_000;
@@ -170,10 +170,10 @@ impl Tasks {
 /// takes a second to the next, of 1 s; on a node of speed 1 and one of speed 2.
 #[cfg(test)]
 pub(super) fn places(policy: &str) -> Vec<NodeId> {
-    use crate::clock::{Duration, Time};
-    use crate::graph::Graph;
     use crate::place::PlacePolicy;
     use crate::place::pack::{node, request};
+    use switchyard_base::clock::{Duration, Time};
+    use switchyard_base::graph::Graph;
     let work = [6_400, 6_000, 1_000].map(Duration::from_millis);
     let demand = [request(0, 1).demand; 3];
     let after = ["before".to_owned()];
@@ -184,7 +184,7 @@ pub(super) fn places(policy: &str) -> Vec<NodeId> {
     let nodes = [node(0, 9), NodeState { speed: 2_000, ..node(1, 9) }];
     let waiting =
         |vertex: usize| Request { vertex: Some(vertex as u32), work: work[vertex], ..request(vertex as u32, 1) };
-    let mut rng = crate::rng::Rng::stream(1, "place");
+    let mut rng = switchyard_base::rng::Rng::stream(1, "place");
     let mut places = vec![NodeId(0); 3];
     for mut ready in [vec![waiting(0), waiting(1)], vec![waiting(2)]] {
         while !ready.is_empty() {

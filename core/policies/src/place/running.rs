@@ -4,7 +4,7 @@
 
 use super::batch::Plan;
 use super::{NodeState, Request};
-use crate::policy::{Param, ParamKind};
+use switchyard_base::policy::{Param, ParamKind};
 
 pub(super) const PARAMS: &[Param] = &[Param {
     key: "window",

@@ -1,9 +1,9 @@
 //! The size of a task relative to a node, as one number over several resources.
 
 use super::{NodeState, Request};
-use crate::ids::Resources;
-use crate::order::Sort as _;
-use crate::policy::{Param, ParamKind, Values};
+use switchyard_base::ids::Resources;
+use switchyard_base::order::Sort as _;
+use switchyard_base::policy::{Param, ParamKind, Values};
 
 /// Thousandths of a node that something takes: of every resource that the node has, the largest share.
 pub(super) fn dominant(amount: &Resources, capacity: &Resources) -> i64 {

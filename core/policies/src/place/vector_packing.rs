@@ -2,15 +2,15 @@
 //!
 //! Rules of thumb pack one task after the other, which may open a node too many: Panigrahy et al. (2011) compare them with
 //! the exact packing. Here sets of nodes are met in the order of how many were idle, and for each it is searched whether
-//! all fits, bin by bin, as Korf (2003) does for one resource ([`crate::optimize::min_cost`], whose nodes may be unlike
-//! and have tasks already, which [`crate::optimize::vector_packing`] leaves out). It stops after so many steps, so a
+//! all fits, bin by bin, as Korf (2003) does for one resource ([`switchyard_algorithms::optimize::min_cost`], whose nodes may be unlike
+//! and have tasks already, which [`switchyard_algorithms::optimize::vector_packing`] leaves out). It stops after so many steps, so a
 //! decision tells whether its plan is proved best. Nodes that have tasks already count nothing, and what has been placed
 //! is not moved.
 
 use super::Placer;
 use super::batch::Batched;
 use super::opening::{PARAMS, cheapest};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "vector_packing",
@@ -24,8 +24,8 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::candidate::Verdict;
     use crate::place::pack::{decide, node, pack, request};
+    use switchyard_base::candidate::Verdict;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -6,8 +6,8 @@
 
 use super::size::{Order, PARAMS, left};
 use super::{Context, NodeState, Placement, Placer, Request};
-use crate::policy::{Entry, Measure};
 use std::cmp::Reverse;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "worst_fit",

@@ -1,7 +1,7 @@
 //! Predictor state per class, per tenant, or for all tasks together.
 
 use super::Features;
-use crate::policy::{Param, ParamKind};
+use switchyard_base::policy::{Param, ParamKind};
 
 /// Whose past tells of a task.
 pub(super) const PER: Param = Param {

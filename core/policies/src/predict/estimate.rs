@@ -6,8 +6,8 @@
 //! whose owner says nothing is taken for what it really is. Correcting owners by what they said before is left out.
 
 use super::{Features, Predictor, length};
-use crate::clock::Duration;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "estimate",
@@ -40,10 +40,10 @@ impl Predictor for Estimate {
 
 #[cfg(test)]
 mod tests {
-    use crate::clock::Duration;
-    use crate::policy::Value;
     use crate::predict::tests::{features, read};
     use crate::predict::{Features, PredictPolicy};
+    use switchyard_base::clock::Duration;
+    use switchyard_base::policy::Value;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -4,8 +4,8 @@
 //! chapter 5, where the bursts are given. Nothing is predicted. It is what other predictors are measured by.
 
 use super::{Features, Predictor};
-use crate::clock::Duration;
-use crate::policy::{Entry, Measure};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "exact",
@@ -32,9 +32,9 @@ impl Predictor for Exact {
 
 #[cfg(test)]
 mod tests {
-    use crate::clock::Duration;
     use crate::predict::Features;
     use crate::predict::tests::{features, read};
+    use switchyard_base::clock::Duration;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -6,8 +6,8 @@
 
 use super::each::{Each, PER};
 use super::{Features, Predictor, length};
-use crate::clock::{Duration, LONGEST};
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "exponential_average",
@@ -69,8 +69,8 @@ impl Predictor for ExponentialAverage {
 
 #[cfg(test)]
 mod tests {
-    use crate::clock::Duration;
     use crate::predict::tests::{features, read};
+    use switchyard_base::clock::Duration;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -3,9 +3,9 @@
 
 use super::tests::{features, read};
 use super::{Features, Predict};
-use crate::clock::Duration;
-use crate::policy::Family;
-use crate::rng::Rng;
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::Family;
+use switchyard_base::rng::Rng;
 use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
 
 const TURNS: u64 = 50;

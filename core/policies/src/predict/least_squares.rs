@@ -11,8 +11,8 @@
 
 use super::each::{Each, PER};
 use super::{Features, Predictor, length};
-use crate::clock::{Duration, LONGEST};
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "least_squares",

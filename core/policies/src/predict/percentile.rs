@@ -7,10 +7,10 @@
 
 use super::each::{Each, PER};
 use super::{Features, Predictor};
-use crate::clock::{Duration, LONGEST};
-use crate::order::{nearest_rank, sort};
-use crate::policy::{Entry, Measure, Param, ParamKind};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::order::{nearest_rank, sort};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "percentile",
@@ -79,8 +79,8 @@ impl Predictor for Percentile {
 
 #[cfg(test)]
 mod tests {
-    use crate::clock::Duration;
     use crate::predict::tests::{features, read};
+    use switchyard_base::clock::Duration;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -20,12 +20,12 @@ mod plan;
 mod plain;
 
 use super::{Cluster, Entrance, Item, QueueDiscipline};
-use crate::clock::Time;
-use crate::ids::{NodeId, TaskId};
 use course::{Amounts, fits};
 use line::{Line, Waiting};
 use plan::{Plan, Slot};
 use std::collections::BTreeSet;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, TaskId};
 
 #[derive(Clone)]
 pub(super) struct Backfill {

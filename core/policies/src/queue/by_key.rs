@@ -2,8 +2,8 @@
 
 use super::ordered::Ordered;
 use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::Time;
-use crate::ids::TaskId;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::TaskId;
 
 /// The smallest key runs first; ties go to the earlier arrival, then to the lower id.
 #[derive(Clone)]

@@ -11,7 +11,7 @@
 
 use super::QueueDiscipline;
 use super::tenants::{Amounts, RECLAIM, Share, Tenants};
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "drf",

@@ -11,7 +11,7 @@
 
 use super::QueueDiscipline;
 use super::backfill::Backfill;
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "easy",

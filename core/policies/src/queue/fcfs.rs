@@ -3,10 +3,10 @@
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. Nothing is left out.
 
 use super::{Entrance, Item, QueueDiscipline, window};
-use crate::clock::{Duration, Time};
-use crate::ids::TaskId;
-use crate::policy::{Entry, Measure};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "fcfs",

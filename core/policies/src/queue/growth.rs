@@ -2,10 +2,10 @@
 
 use super::one_worker::{item, read};
 use super::{Cluster, Entrance, Held, Item, Machine, Queue, QueueDiscipline};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, Resources, TenantId};
-use crate::policy::Family;
-use crate::rng::Rng;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, Resources, TenantId};
+use switchyard_base::policy::Family;
+use switchyard_base::rng::Rng;
 use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
 
 const TURNS: u64 = 50;

@@ -7,10 +7,10 @@
 
 use super::kinetic::{Kinetic, Order};
 use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::{Duration, Time};
-use crate::ids::TaskId;
-use crate::policy::{Entry, Measure};
 use std::cmp::Ordering;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "hrrn",

@@ -5,8 +5,8 @@
 //! whose time is over; a task that comes or goes, those on its way to the final. Both take logarithmic time on average.
 
 use super::Item;
-use crate::clock::Time;
-use crate::ids::TaskId;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::TaskId;
 
 /// What decides a match.
 pub(super) trait Order: Clone + Send {
@@ -113,9 +113,9 @@ impl<O: Order> Kinetic<O> {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::clock::Duration;
     use crate::queue::{Entrance, QueueDiscipline};
-    use crate::rng::Rng;
+    use switchyard_base::clock::Duration;
+    use switchyard_base::rng::Rng;
 
     /// A discipline shows the task that is first when all that wait are compared with each other, at every moment of a
     /// random run: `key` is its order in full.

@@ -15,9 +15,9 @@
 use super::by_key::moment;
 use super::kinetic::{Kinetic, Order};
 use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::{Duration, LONGEST, Time};
-use crate::ids::TaskId;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "least_laxity",

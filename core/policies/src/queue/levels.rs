@@ -4,9 +4,9 @@
 //! was preempted comes back to the very place that it had, also when others were put before it meanwhile.
 
 use super::Item;
-use crate::clock::Duration;
-use crate::ids::TaskId;
 use std::collections::VecDeque;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::TaskId;
 
 /// The most levels, and the most slices on one level, that a mark has room for.
 pub(super) const LEVELS_MAX: i64 = 64;
@@ -46,7 +46,7 @@ impl Place {
     }
 }
 
-/// The level in a key whose measure is [`crate::policy::Measure::Level`].
+/// The level in a key whose measure is [`switchyard_base::policy::Measure::Level`].
 #[must_use]
 pub fn level_of(key: i64) -> i64 {
     key >> TURN_BITS

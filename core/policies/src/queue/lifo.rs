@@ -4,10 +4,10 @@
 //! answered in time. With `above`, the queue is first come, first served while no more than so many tasks wait: adaptive LIFO.
 
 use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::Time;
-use crate::ids::TaskId;
-use crate::policy::{Entry, Measure, Param};
 use std::collections::VecDeque;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "lifo",

@@ -9,12 +9,12 @@
 
 use super::tickets::Tickets;
 use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::{Duration, LONGEST, Time};
-use crate::ids::TaskId;
-use crate::policy::{Entry, Measure, Param, ParamKind};
-use crate::rng::Rng;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::rng::Rng;
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "lottery",
@@ -170,7 +170,7 @@ mod tests {
         for item in weighted(&[(9, 1), (9, 1)]) {
             queue.enqueue(item.queued, item, crate::queue::Entrance::Arrived);
         }
-        let now = crate::clock::Time(0);
+        let now = switchyard_base::clock::Time(0);
         let seen = [queue.peek(now).copied(), queue.peek(now).copied(), queue.dequeue(now)];
         assert_eq!(seen.map(|item| item.unwrap().task.0), [0, 0, 0]);
         assert_eq!(queue.dequeue(now).unwrap().task.0, 1);

@@ -9,7 +9,7 @@
 
 use super::QueueDiscipline;
 use super::tenants::{RECLAIM, Share, Tenants};
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "max_min",

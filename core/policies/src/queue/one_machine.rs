@@ -7,8 +7,8 @@
 
 use super::one_worker::{item, read};
 use super::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, Resources, TenantId};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, Resources, TenantId};
 
 /// The chart of `jobs` on so many processors.
 pub(crate) fn gantt(policy: &str, processors: u32, jobs: &str) -> String {

@@ -5,10 +5,10 @@
 //! their order.
 //! It is a model of its own, apart from the world, so that leaf and world check each other.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{Resources, TaskId, TenantId};
-use crate::queue::{Entrance, Item, Left, QueueDiscipline, QueuePolicy};
+use super::{Entrance, Item, Left, QueueDiscipline, QueuePolicy};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{Resources, TaskId, TenantId};
 
 /// The chart of `jobs` under `policy`, written as in a scenario: the bars of one task that follow each other are one.
 pub(crate) fn gantt(policy: &str, jobs: &str) -> String {

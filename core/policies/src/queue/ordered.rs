@@ -5,9 +5,9 @@
 //! task linear time, which only failures ask for. Nothing is allocated but the heap's growth.
 
 use super::Item;
-use crate::ids::TaskId;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
+use switchyard_base::ids::TaskId;
 
 #[derive(Clone)]
 pub(crate) struct Ordered<K = i64> {

@@ -18,10 +18,10 @@ mod search_tree;
 
 use super::ordered::Ordered;
 use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::{Duration, LONGEST, Time};
-use crate::ids::TaskId;
-use crate::policy::{Entry, Measure, Param, ParamKind};
 use aging::AgingQueue;
+use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "priority",
@@ -178,9 +178,9 @@ impl QueueDiscipline for Priority {
 
 #[cfg(test)]
 mod tests {
-    use crate::clock::Time;
     use crate::queue::one_worker::{gantt, item};
     use crate::queue::{Entrance, QueuePolicy};
+    use switchyard_base::clock::Time;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -9,10 +9,10 @@
 //! comes, to the node that the balancer picks, and shares that node's processors: no task moves to a node with fewer.
 
 use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::Time;
-use crate::ids::TaskId;
-use crate::policy::{Entry, Measure};
 use std::collections::VecDeque;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "processor_sharing",

@@ -11,8 +11,8 @@
 
 use super::by_key::{ByKey, moment};
 use super::{Item, QueueDiscipline};
-use crate::clock::Time;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::clock::Time;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "rate_monotonic",

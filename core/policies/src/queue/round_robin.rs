@@ -7,10 +7,10 @@
 //! different tasks are left out.
 
 use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::{Duration, LONGEST, Time};
-use crate::ids::TaskId;
-use crate::policy::{Entry, Measure, Param, ParamKind};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "round_robin",

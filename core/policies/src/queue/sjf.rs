@@ -6,7 +6,7 @@
 
 use super::QueueDiscipline;
 use super::by_key::ByKey;
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "sjf",

@@ -8,11 +8,11 @@
 mod reclaim;
 
 use super::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline};
-use crate::clock::Time;
-use crate::ids::TaskId;
-use crate::order::Sort as _;
-use crate::policy::{Param, ParamKind, Values};
 use std::collections::VecDeque;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::TaskId;
+use switchyard_base::order::Sort as _;
+use switchyard_base::policy::{Param, ParamKind, Values};
 
 pub(super) const RECLAIM: Param = Param {
     key: "reclaim",

@@ -4,7 +4,7 @@
 //! are kept in a tree with a branch for each hexadecimal digit: as many steps as a number has digits, and room for those
 //! that hold tickets alone.
 
-use crate::ids::TaskId;
+use switchyard_base::ids::TaskId;
 
 const DIGITS: u32 = 8;
 
@@ -90,8 +90,8 @@ impl Tickets {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::Rng;
     use std::collections::BTreeMap;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

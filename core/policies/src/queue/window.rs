@@ -1,7 +1,7 @@
 //! Top-k selection from a queue that lists its tasks in any order: one pass, keeping at most 2k tasks.
 
 use super::Item;
-use crate::order::{Claim, Sort as _};
+use switchyard_base::order::{Claim, Sort as _};
 
 /// Shows waiting tasks until one is so, as [`super::QueueDiscipline::any`] does.
 type Any<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
@@ -30,12 +30,12 @@ pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<I
 
 #[cfg(test)]
 mod tests {
-    use crate::clock::Time;
-    use crate::ids::TaskId;
-    use crate::policy::Family;
     use crate::queue::one_worker::{item, read};
     use crate::queue::{Entrance, Item, Queue};
-    use crate::rng::Rng;
+    use switchyard_base::clock::Time;
+    use switchyard_base::ids::TaskId;
+    use switchyard_base::policy::Family;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

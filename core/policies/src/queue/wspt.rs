@@ -7,8 +7,8 @@
 
 use super::by_key::ByKey;
 use super::{Item, QueueDiscipline};
-use crate::clock::Duration;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "wspt",

@@ -4,7 +4,7 @@
 //! A low draw sets it back.
 
 use super::{ATTEMPTS, BASE, BROOKER, CAP, Schedule};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "decorrelated_jitter",

@@ -4,7 +4,7 @@
 //! Clients spread over half the time that full jitter gives them.
 
 use super::{BACKOFF, BROOKER, Schedule};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "equal_jitter",

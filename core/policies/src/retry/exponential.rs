@@ -4,7 +4,7 @@
 //! Clients that failed together retry together.
 
 use super::{BACKOFF, BROOKER, Schedule};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "exponential",

@@ -4,7 +4,7 @@
 //! that have left, an overload outlasts its cause.
 
 use super::{ATTEMPTS, BASE, Schedule};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "fixed",

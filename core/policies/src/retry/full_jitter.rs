@@ -4,7 +4,7 @@
 //! It lowers no load, so it does not end a metastable failure.
 
 use super::{BACKOFF, BROOKER, Schedule};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "full_jitter",

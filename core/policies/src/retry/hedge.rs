@@ -4,7 +4,7 @@
 //! gRPC. The losers are cancelled.
 
 use super::Schedule;
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "hedge",

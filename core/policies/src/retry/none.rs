@@ -4,7 +4,7 @@
 //! The load on the server is never more than what was asked.
 
 use super::Schedule;
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "none",

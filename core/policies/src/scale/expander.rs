@@ -4,8 +4,8 @@
 //! chooses among the pools that help at all. Of equally good pools the first is taken. Left out: chains of expanders,
 //! balancing of similar pools, and the preferred node size of upstream's price expander.
 
-use crate::rng::Rng;
 use serde::{Deserialize, Serialize};
+use switchyard_base::rng::Rng;
 
 /// Processors, memory and disk, in thousandths.
 pub type Size = [u64; 3];

@@ -4,7 +4,7 @@
 //! memory is below a threshold and its pods fit elsewhere. It goes once that has held at every look for some time, and no node
 //! was added lately. Left out: separate times for nodes that are not ready, and for accelerators.
 
-use crate::clock::{Duration, Time};
+use switchyard_base::clock::{Duration, Time};
 
 /// The settings of the rule.
 #[derive(Clone, Copy, Debug, PartialEq)]

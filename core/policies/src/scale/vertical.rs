@@ -5,7 +5,7 @@
 //! widens the bounds: with d days of it the upper one is multiplied by 1 + 1/d, the lower by (1 + 0.001/d)^-2. One sample a
 //! minute counts as a full history. Left out: memory peaks, and the updater that evicts containers outside the bounds.
 
-use crate::clock::Time;
+use switchyard_base::clock::Time;
 
 /// The share that is added to each percentile by default.
 pub const MARGIN: f64 = 0.15;
@@ -91,7 +91,7 @@ impl History {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::clock::Duration;
+    use switchyard_base::clock::Duration;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

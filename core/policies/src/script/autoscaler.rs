@@ -3,11 +3,11 @@
 
 use super::runner::Runner;
 use super::{Role, Script, entry, records};
-use crate::clock::Time;
-use crate::interpreter::{Datum, Record};
-use crate::policy::script::Scripted;
-use crate::policy::{Entry, Family};
-use crate::rng::Rng;
+use switchyard_base::clock::Time;
+use switchyard_base::interpreter::{Datum, Record};
+use switchyard_base::policy::script::Scripted;
+use switchyard_base::policy::{Entry, Family};
+use switchyard_base::rng::Rng;
 
 /// The family of autoscalers' rules, which has scripts alone.
 pub struct Rules;

@@ -3,10 +3,10 @@
 use super::runner::Runner;
 use super::{Role, entry, records, score};
 use crate::balance::{Balancer, Context, NodeState, Request};
-use crate::ids::NodeId;
-use crate::interpreter::{Datum, Record};
-use crate::policy::script::Scripted;
 use crate::queue::Item;
+use switchyard_base::ids::NodeId;
+use switchyard_base::interpreter::{Datum, Record};
+use switchyard_base::policy::script::Scripted;
 
 pub(crate) const SCRIPTED: Scripted<dyn Balancer> = Scripted {
     entry: entry("Gives each task to the node that `pick(task, nodes)` of a script returns."),

@@ -4,9 +4,9 @@
 //! nothing between steps. A view of the world is metered as a step is, and its error and lines are dropped.
 
 use super::{Fault, Halt, Printed, Role};
-use crate::clock::Time;
-use crate::interpreter::PRINTED_MAX;
 use std::cell::RefCell;
+use switchyard_base::clock::Time;
+use switchyard_base::interpreter::PRINTED_MAX;
 
 struct Meter {
     allowed: u64,

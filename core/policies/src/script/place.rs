@@ -3,10 +3,10 @@
 
 use super::runner::Runner;
 use super::{Role, entry, records, score};
-use crate::interpreter::Datum;
 use crate::place::{Context, NodeState, Placement, Placer, Request};
-use crate::policy::script::Scripted;
 use crate::queue::Item;
+use switchyard_base::interpreter::Datum;
+use switchyard_base::policy::script::Scripted;
 
 pub(crate) const SCRIPTED: Scripted<dyn Placer> = Scripted {
     entry: entry("Places each task on the node with the highest `score(task, node)` of a script."),

@@ -8,14 +8,14 @@
 use super::readers::Readers;
 use super::runner::Runner;
 use super::{Role, Script, entry, meter, records, score};
-use crate::candidate::CANDIDATES;
-use crate::clock::{Duration, LONGEST, Time};
-use crate::ids::TaskId;
-use crate::interpreter::{Datum, Returned};
-use crate::policy::script::Scripted;
 use crate::queue::ordered::Ordered;
 use crate::queue::{Entrance, Item, QueueDiscipline};
-use crate::rng::Rng;
+use switchyard_base::candidate::CANDIDATES;
+use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::interpreter::{Datum, Returned};
+use switchyard_base::policy::script::Scripted;
+use switchyard_base::rng::Rng;
 
 pub(crate) const SCRIPTED: Scripted<dyn QueueDiscipline> = Scripted {
     entry: entry("Runs the task with the smallest `key(task, now)` of a script."),

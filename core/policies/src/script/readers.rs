@@ -1,7 +1,7 @@
 //! What the keys of waiting tasks have read of a script's state, which tells whether an edit outdates any of them.
 
-use crate::interpreter::{Cell, Edit};
 use std::collections::BTreeMap;
+use switchyard_base::interpreter::{Cell, Edit};
 
 #[derive(Clone, Default)]
 pub(super) struct Readers {

@@ -4,10 +4,10 @@
 
 use super::Script;
 use crate::balance::{NodeState, Request};
-use crate::clock::{Duration, Time};
-use crate::ids::TenantId;
-use crate::interpreter::{Datum, NEVER, Record};
 use crate::queue::{Item, Left};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TenantId;
+use switchyard_base::interpreter::{Datum, NEVER, Record};
 
 /// Microseconds as seconds.
 #[must_use]
@@ -96,7 +96,7 @@ pub fn written(field: &Datum) -> String {
         Datum::Real(number) if *number >= NEVER => "NEVER".to_owned(),
         Datum::Real(number) => (libm::round(number * 1e3) / 1e3).to_string(),
         Datum::Integer(number) => number.to_string(),
-        Datum::Text(text) => format!("{:?}", crate::hint::short(text)),
+        Datum::Text(text) => format!("{:?}", switchyard_base::hint::short(text)),
         _ => String::new(),
     }
 }

@@ -4,9 +4,9 @@
 
 use super::runner::Runner;
 use super::{Role, Script, entry, score};
-use crate::interpreter::Datum;
-use crate::policy::script::Scripted;
 use crate::retry::{Schedule, Turn};
+use switchyard_base::interpreter::Datum;
+use switchyard_base::policy::script::Scripted;
 
 pub(crate) const SCRIPTED: Scripted<Schedule> = Scripted {
     entry: entry("Waits for as long as `delay(attempt)` of a script says, or gives up."),
@@ -31,6 +31,6 @@ impl Delays {
         let value = self.0.call("delay", vec![Datum::Integer(turn.retry.into())], turn.draw.to_bits())?.value;
         let seconds =
             self.0.number("delay", &Some(value).filter(|it| *it != Datum::Unit)?, 0.0, "seconds from 0 up, or ()")?;
-        Some(score(seconds) as f64).filter(|delay| *delay < left.min(crate::clock::LONGEST as f64))
+        Some(score(seconds) as f64).filter(|delay| *delay < left.min(switchyard_base::clock::LONGEST as f64))
     }
 }

@@ -1,11 +1,11 @@
 //! A runner: one script with its state. It calls the script's functions, and turns every error into the end of the run.
 
 use super::{Fault, Role, Script, meter};
-use crate::hint::{nearest, short};
-use crate::interpreter::{self, Call, Datum, Function, Outline, Reply, Request, Returned, State};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::sync::Arc;
+use switchyard_base::hint::{nearest, short};
+use switchyard_base::interpreter::{self, Call, Datum, Function, Outline, Reply, Request, Returned, State};
 
 /// The most operations of one call, and what each entry of a list among its arguments adds.
 const OPERATIONS: u64 = 100_000;

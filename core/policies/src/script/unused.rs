@@ -1,8 +1,8 @@
 //! The functions of a script that nothing calls, and the names that were probably meant as functions.
 
 use super::{Role, Script, runner};
-use crate::hint::nearest;
-use crate::interpreter::Unused;
+use switchyard_base::hint::nearest;
+use switchyard_base::interpreter::Unused;
 
 /// So many letters of a function's name tell it from the others: `preem` is in `should_preempt`.
 const STEM: usize = 5;

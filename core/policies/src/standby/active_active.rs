@@ -4,7 +4,7 @@
 //! A write counts when all units that are up have it, so none is lost.
 
 use super::{Spare, TRIVEDI};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "active_active",
@@ -18,7 +18,8 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::{clock::Time, standby::Standby, testing::built};
+    use crate::{standby::Standby, testing::built};
+    use switchyard_base::clock::Time;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

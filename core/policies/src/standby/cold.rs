@@ -4,7 +4,7 @@
 //! It has to start and restore the last backup, and the writes since then are lost.
 
 use super::{Spare, TRIVEDI, takeover};
-use crate::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "cold",
@@ -30,7 +30,8 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::{clock::Time, standby::Standby, testing::built};
+    use crate::{standby::Standby, testing::built};
+    use switchyard_base::clock::Time;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -4,7 +4,7 @@
 //! A failover takes the time to detect the failure and loses nothing.
 
 use super::{Spare, TRIVEDI, takeover};
-use crate::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "hot",
@@ -18,7 +18,8 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::{clock::Time, standby::Standby, testing::built};
+    use crate::{standby::Standby, testing::built};
+    use switchyard_base::clock::Time;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

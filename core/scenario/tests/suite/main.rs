@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_scenario as switchyard;
-
 mod reading;
 mod services;
 

@@ -1,7 +1,7 @@
 //! Reading services: what is wrong, where, and what was expected.
 
-use switchyard::clock::Duration;
-use switchyard::scenario::{Budget, Condition, Image, Portion, Restart, Scenario, UpdateStrategy};
+use switchyard_base::clock::Duration;
+use switchyard_scenario::{Budget, Condition, Image, Portion, Restart, Scenario, UpdateStrategy};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -2,23 +2,23 @@
 //! the table.
 
 use super::{SCENARIOS, scenario};
-use crate::admit::Admit;
-use crate::balance::Balance;
-use crate::clock::Time;
-use crate::consensus::Consensus;
-use crate::detect::Detection;
-use crate::expect::{Claim, claims};
-use crate::guard::Guard;
-use crate::heal::Heal;
-use crate::order::Sort as _;
-use crate::place::Place;
-use crate::policy::{Entry, Family, Policy};
-use crate::predict::Predict;
-use crate::queue::Queue;
-use crate::retry::Retry;
-use crate::scenario::Scenario;
-use crate::standby::Standby;
-use crate::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::order::Sort as _;
+use switchyard_base::policy::{Entry, Family, Policy};
+use switchyard_consensus::Consensus;
+use switchyard_policies::admit::Admit;
+use switchyard_policies::balance::Balance;
+use switchyard_policies::detect::Detection;
+use switchyard_policies::guard::Guard;
+use switchyard_policies::heal::Heal;
+use switchyard_policies::place::Place;
+use switchyard_policies::predict::Predict;
+use switchyard_policies::queue::Queue;
+use switchyard_policies::retry::Retry;
+use switchyard_policies::standby::Standby;
+use switchyard_scenario::Scenario;
+use switchyard_world::expect::{Claim, claims};
+use switchyard_world::world::World;
 
 /// A family that a scenario chooses from.
 pub trait Slot: Family + Sized {

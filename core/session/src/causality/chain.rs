@@ -9,12 +9,12 @@
 use super::cone::sent_as;
 use super::kinds::{fits, is_arrival, is_fault, may_be_input, sent_by_nobody};
 use super::silence::{Reason, before, of_campaign, of_loss, of_node};
-use crate::consensus::{Milestone, Role};
-use crate::ids::{ContainerId, Seq, TaskId};
-use crate::scenario::Step;
 use crate::session::Session;
-use crate::trace::{Event, EventKind, Site, Trace};
 use serde::Serialize;
+use switchyard_base::ids::{ContainerId, Seq, TaskId};
+use switchyard_consensus::{Milestone, Role};
+use switchyard_scenario::Step;
+use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 
 /// The most links of a chain.
 pub const LINKS_MAX: usize = 256;

@@ -4,10 +4,10 @@
 //! at one place is ordered. So a cone is two events for each site, and to find them is one walk in each direction. A
 //! message that is lost reaches no site: it belongs to the future of its sending, and leads to nothing.
 
-use crate::ids::Seq;
-use crate::trace::{Event, EventKind, Site, Trace};
 use std::collections::BTreeMap;
 use std::ops::Range;
+use switchyard_base::ids::Seq;
+use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 
 /// The causal past and future of one event.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -98,9 +98,9 @@ fn is_loss(kind: &EventKind) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::clock::Time;
-    use crate::ids::{NodeId, TaskId};
-    use crate::trace::{DropReason, MessageKind, Sink as _};
+    use switchyard_base::clock::Time;
+    use switchyard_base::ids::{NodeId, TaskId};
+    use switchyard_trace::trace::{DropReason, MessageKind, Sink as _};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

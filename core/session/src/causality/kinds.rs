@@ -1,8 +1,8 @@
 //! External events: the kinds at which a causal chain ends.
 
-use crate::consensus::{Milestone, Role};
-use crate::scenario::Input;
-use crate::trace::{DiskEvent, Event, EventKind, Incident, JobEvent, MessageKind};
+use switchyard_consensus::{Milestone, Role};
+use switchyard_scenario::Input;
+use switchyard_trace::trace::{DiskEvent, Event, EventKind, Incident, JobEvent, MessageKind};
 
 /// A message on its way is nothing that happened to its task, unless it arrived.
 pub(super) fn sent_by_nobody(event: &Event) -> bool {

@@ -4,9 +4,9 @@
 use super::chain::How;
 use super::cone::sent_as;
 use super::kinds::wants_to_lead;
-use crate::consensus::{Milestone, Purpose, Role};
-use crate::ids::Seq;
-use crate::trace::{DropReason, Event, EventKind, Site, Trace};
+use switchyard_base::ids::Seq;
+use switchyard_consensus::{Milestone, Purpose, Role};
+use switchyard_trace::trace::{DropReason, Event, EventKind, Site, Trace};
 
 /// How far back one question looks, in events.
 pub(super) const LOOK_BACK: usize = 50_000;

@@ -5,12 +5,13 @@
 
 use super::file::{ExerciseFile, INPUTS, sentences};
 use super::{CODE_EXERCISES, Coding, EXERCISES, Exercise, Refused, Solved, code};
-use crate::clock::Time;
-use crate::predicate::Predicate;
-use crate::scenario::Step;
 use crate::session::{Advanced, Session, Watch};
-use crate::{builtin, hint, link};
+use crate::{builtin, link};
 use serde_json::Value;
+use switchyard_base::clock::Time;
+use switchyard_base::hint;
+use switchyard_scenario::Step;
+use switchyard_trace::predicate::Predicate;
 use xxhash_rust::xxh64::xxh64;
 
 /// What a link begins with.

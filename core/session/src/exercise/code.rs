@@ -1,15 +1,15 @@
 //! Completion codes: written, read, and checked by replaying them.
 
 use super::{Exercise, Foul, Grade, released};
-use crate::clock::Time;
-use crate::hint::short;
-use crate::scenario::{Step, from_text};
-use crate::world::World;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use std::fmt;
+use switchyard_base::clock::Time;
+use switchyard_base::hint::short;
+use switchyard_scenario::{Step, from_text};
+use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
 
 /// The format's version, as codes spell it.

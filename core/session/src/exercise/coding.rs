@@ -4,9 +4,9 @@
 
 use super::file::{ExerciseFile, Test};
 use super::judge::{Judge, Judged};
-use crate::scenario::{Bounds, Scenario};
-use crate::script::{Role, Script};
 use serde_json::Value;
+use switchyard_policies::script::{Role, Script};
+use switchyard_scenario::{Bounds, Scenario};
 
 /// The seeds of an exercise that does not say how many, and the most.
 const SEEDS: u32 = 5;
@@ -18,7 +18,7 @@ macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// Every built-in code exercise, in the order of the lessons: its key, which is `write-` and its lesson's, and its text.
         pub const CODE_EXERCISES: &[(&str, &str)] =
-            &[$((concat!("write-", $key), crate::static_text!("learn/exercises/", "write-", $key, ".yaml"))),+];
+            &[$((concat!("write-", $key), switchyard_base::static_text!("learn/exercises/", "write-", $key, ".yaml"))),+];
     };
 }
 
@@ -110,7 +110,7 @@ fn check(test: &Test, role: Role, scenario: &Scenario) -> Result<Option<Scenario
     let Test { metric, min, max, reference, .. } = test;
     let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
     if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max) {
-        let metric = crate::hint::short(metric);
+        let metric = switchyard_base::hint::short(metric);
         return Err(format!("the test of {metric:?} needs min or max, and min may not exceed max"));
     }
     let expect = [(metric.clone(), Bounds::exactly(1.0))].into();

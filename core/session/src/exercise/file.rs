@@ -1,13 +1,13 @@
 //! The file of an exercise, ours or a teacher's: its rules and its words, as they are written.
 
 use super::Exercise;
-use crate::clock::Time;
-use crate::hint;
-use crate::predicate::Predicate;
-use crate::scenario::{Scenario, from_text};
-use crate::script::Role;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use switchyard_base::clock::Time;
+use switchyard_base::hint;
+use switchyard_policies::script::Role;
+use switchyard_scenario::{Scenario, from_text};
+use switchyard_trace::predicate::Predicate;
 
 /// The inputs that an exercise may allow: those that the page has a control for.
 pub const INPUTS: [&str; 12] = [

@@ -4,11 +4,11 @@
 //! times are measured over completed tasks: a script that ran only the first task would have no waiting time at all.
 
 use super::Coding;
-use crate::clock::Time;
-use crate::expect::{self, Claim};
-use crate::scenario::{Bounds, Scenario};
-use crate::script::{self, Fault, Script};
-use crate::world::World;
+use switchyard_base::clock::Time;
+use switchyard_policies::script::{self, Fault, Script};
+use switchyard_scenario::{Bounds, Scenario};
+use switchyard_world::expect::{self, Claim};
+use switchyard_world::world::World;
 
 /// The most steps of one run. The operations of a script count as steps.
 const STEPS_MAX: u64 = 1_000_000;

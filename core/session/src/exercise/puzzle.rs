@@ -6,9 +6,9 @@
 
 use super::code::{FORMAT, check};
 use super::{Grade, Refused};
-use crate::hint::short;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use switchyard_base::hint::short;
 
 /// Each puzzle's key and solutions, in rising order. A solution has the place of the chosen option for each choice.
 /// Invariant: a released solution stays, since codes carry it.

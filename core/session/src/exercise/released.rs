@@ -16,8 +16,8 @@ macro_rules! released {
         const RELEASED: &[Released] = &[$((
             $key,
             $version,
-            crate::static_text!("learn/exercises/released/", $version, "/", $key, ".yaml"),
-            &[$(crate::static_text!("learn/exercises/released/", $version, "/scenarios/", $scenario, ".yaml"))?],
+            switchyard_base::static_text!("learn/exercises/released/", $version, "/", $key, ".yaml"),
+            &[$(switchyard_base::static_text!("learn/exercises/released/", $version, "/scenarios/", $scenario, ".yaml"))?],
         )),+];
     };
 }
@@ -57,7 +57,7 @@ fn open((key, _, text, scenario): &Released) -> Exercise {
 mod tests {
     use super::*;
     use crate::exercise::EXERCISES;
-    use crate::scenario::Scenario;
+    use switchyard_scenario::Scenario;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -4,9 +4,9 @@
 //! `switchyard_requests_started_total`, `switchyard_requests_total{outcome="answered"|"failed"}`, `switchyard_attempts_total` and
 //! `switchyard_request_duration_seconds_sum`. The steps of `then` have no counterpart there.
 
-use crate::clock::Duration;
-use crate::scenario::{AlarmMetric, AlarmRule};
 use serde_json::Value;
+use switchyard_base::clock::Duration;
+use switchyard_scenario::{AlarmMetric, AlarmRule};
 
 /// How far back Prometheus looks for the latest sample of a series.
 const LOOKBACK: Duration = Duration::from_secs(300);

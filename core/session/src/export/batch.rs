@@ -1,8 +1,8 @@
 //! Batch jobs and their queues in a summary.
 
 use super::summary::{count, seconds};
-use crate::view::{BatchQueueView, BatchStatus, BatchView, View};
 use std::fmt::{Result, Write as _};
+use switchyard_world::view::{BatchQueueView, BatchStatus, BatchView, View};
 
 /// The most jobs that get a line of their own.
 const JOBS: usize = 32;

@@ -1,6 +1,6 @@
 //! The time for which a task ran or did I/O, from its events. Attempts that overlap count once.
 
-use crate::clock::{Duration, Time};
+use switchyard_base::clock::{Duration, Time};
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct BusyTime {

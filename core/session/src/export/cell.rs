@@ -10,7 +10,7 @@ use std::borrow::Cow;
 /// Such a text that has apostrophes in front already gets one more, so a reader has the original when it takes one away.
 ///
 /// ```
-/// # use switchyard_session as switchyard;
+/// # mod switchyard { pub use switchyard_session::export; }
 /// use switchyard::export::text_cell;
 ///
 /// assert_eq!(["=1+1", "-1.5", "P1"].map(text_cell), ["'=1+1", "-1.5", "P1"]);

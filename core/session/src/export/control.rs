@@ -1,11 +1,11 @@
 //! The control plane in a summary: its metrics, an injected mistake, a safety violation, and the probe's measurements.
 
 use super::summary::{count, seconds};
-use crate::consensus::{ControlPolicy, Invariant, Numbering, Term, profile};
-use crate::progress::Progress;
-use crate::scenario::{Input, Scenario};
-use crate::view::{ControlTally, ProbeFigures, View};
 use std::fmt::{Result, Write as _};
+use switchyard_consensus::{ControlPolicy, Invariant, Numbering, Term, profile};
+use switchyard_scenario::{Input, Scenario};
+use switchyard_world::progress::Progress;
+use switchyard_world::view::{ControlTally, ProbeFigures, View};
 
 pub(super) fn mistake(out: &mut String, scenario: &Scenario) -> Result {
     let broken = scenario.control.as_ref().and_then(|control| Some((control.entry().name, control.mistake()?)));
@@ -94,7 +94,7 @@ pub fn drifts_too_far(scenario: &Scenario) -> bool {
         return false;
     };
     let names = scenario.names();
-    let drawn = crate::swarm::steps(scenario, &names.control, &names.workers);
+    let drawn = switchyard_world::swarm::steps(scenario, &names.control, &names.workers);
     let is_beyond = |rate: f64| (rate - 1.0).abs() * 1e6 > f64::from(allowed) + 0.5;
     scenario.script.iter().chain(&drawn).any(|step| matches!(step.input, Input::Drift { rate, .. } if is_beyond(rate)))
 }

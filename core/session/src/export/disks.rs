@@ -1,7 +1,7 @@
 //! Corrupted data in a summary.
 
-use crate::view::{DiskFigures, View};
 use std::fmt::{Result, Write as _};
+use switchyard_world::view::{DiskFigures, View};
 
 pub(super) fn disks(out: &mut String, view: &View) -> Result {
     let Some(all) = view.metrics.disks else { return Ok(()) };

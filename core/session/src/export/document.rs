@@ -1,10 +1,10 @@
 //! A report with its provenance: the JSON that `switchyard run --format json` prints and a database stores.
 
 use super::Report;
-use crate::progress::Progress;
-use crate::scenario::{Note, Policies, Scenario};
-use crate::view::{ControlTally, View};
 use serde::Serialize;
+use switchyard_scenario::{Note, Policies, Scenario};
+use switchyard_world::progress::Progress;
+use switchyard_world::view::{ControlTally, View};
 
 /// The fields of the report, and those that follow them.
 #[derive(Serialize)]

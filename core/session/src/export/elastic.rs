@@ -1,8 +1,8 @@
 //! Autoscalers, data and the bill in a summary.
 
 use super::summary::seconds;
-use crate::view::{AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View};
 use std::fmt::{Result, Write as _};
+use switchyard_world::view::{AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View};
 
 pub(super) fn elastic(out: &mut String, view: &View) -> Result {
     let Some(all) = &view.metrics.elastic else { return Ok(()) };

@@ -3,13 +3,13 @@
 //!
 //! The world forgets decisions that are long past, so it is to be asked every now and then while it runs.
 
-use crate::ids::{NodeId, Seq};
-use crate::kube::{Outcome, Reason, Rejection};
-use crate::order::Sort as _;
-use crate::trace::{Candidate, Event, EventKind, Sink};
-use crate::view::{FunnelNode, FunnelView};
-use crate::world::World;
 use std::io::{self, Write};
+use switchyard_algorithms::kube::{Outcome, Reason, Rejection};
+use switchyard_base::ids::{NodeId, Seq};
+use switchyard_base::order::Sort as _;
+use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_world::view::{FunnelNode, FunnelView};
+use switchyard_world::world::World;
 
 /// The most nodes of one decision that get a line of their own, and the most that are named behind a filter.
 const NODES: usize = 20;
@@ -135,7 +135,7 @@ fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Resul
     let head: String = heads.iter().map(|head| format!("  {head:>16}")).collect();
     writeln!(out, "  {:<20}{:>6}{head}", "scored", "total")?;
     for (node, plugins, total) in rows.iter().take(NODES) {
-        let cell = |(head, (plugin, _)): (&String, &(crate::kube::Plugin, i64))| {
+        let cell = |(head, (plugin, _)): (&String, &(switchyard_algorithms::kube::Plugin, i64))| {
             let score = plugins.iter().find(|score| score.plugin == *plugin);
             let words = score.map_or_else(|| "0".to_owned(), |it| format!("{} -> {}", it.normalized, it.weighted));
             format!("  {words:>width$}", width = head.len().max(16))

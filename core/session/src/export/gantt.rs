@@ -1,12 +1,12 @@
 //! Gantt chart data as CSV: a row for each interval in which a task ran on a node. Times in seconds.
 
 use super::{io_error, seconds, text_cell};
-use crate::clock::Time;
-use crate::ids::{ClassId, NodeId, TaskId};
-use crate::trace::{Candidate, Event, EventKind, Sink};
-use crate::world::World;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, NodeId, TaskId};
+use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_world::world::World;
 
 const HEADER: [&str; 7] = ["node", "task", "class", "attempt", "start", "end", "outcome"];
 

@@ -1,15 +1,15 @@
 //! Task lifecycles, from arrival to end, built from the events. Only those not yet consumed are in memory.
 
 use super::busy_time::BusyTime;
-use crate::balance::Balance;
-use crate::clock::{Duration, Time};
-use crate::ids::{ClassId, NodeId, TaskId};
-use crate::place::Place;
-use crate::policy::Family;
-use crate::queue::Queue;
-use crate::trace::{Candidate, Event, EventKind, RequeueReason, Rule, Verdict, Why};
-use crate::world::World;
 use std::collections::BTreeMap;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, NodeId, TaskId};
+use switchyard_base::policy::Family;
+use switchyard_policies::balance::Balance;
+use switchyard_policies::place::Place;
+use switchyard_policies::queue::Queue;
+use switchyard_trace::trace::{Candidate, Event, EventKind, RequeueReason, Rule, Verdict, Why};
+use switchyard_world::world::World;
 
 /// What became of a task.
 pub struct Life {

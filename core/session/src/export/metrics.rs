@@ -3,9 +3,9 @@
 //! Rows stand by themselves, because percentiles have longer stretches than the rest: `from,to,figure,value`.
 
 use super::io_error;
-use crate::clock::{Duration, Time};
-use crate::view::Series;
 use std::io::{self, Write};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_world::view::Series;
 
 /// Writes the table of a run that is at `now`.
 ///
@@ -50,8 +50,8 @@ impl<W: Write> Table<W> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::Scenario;
-    use crate::world::World;
+    use switchyard_scenario::Scenario;
+    use switchyard_world::world::World;
 
     #[test]
     fn completed_tasks_and_the_mean_queue_are_in_the_rows() {

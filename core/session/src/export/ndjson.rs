@@ -2,11 +2,11 @@
 //!
 //! A time stands twice: `"at":"12.5ms"` as scenarios write it, and `"at_us":12500`.
 
-use crate::clock::Duration;
-use crate::trace::{Candidate, Event, Sink};
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::io::{self, Write};
+use switchyard_base::clock::Duration;
+use switchyard_trace::trace::{Candidate, Event, Sink};
 
 /// Writes events as they come.
 pub struct Lines<W> {
@@ -22,7 +22,7 @@ pub struct Line<'a> {
     /// The event.
     #[serde(flatten)]
     pub event: &'a Event,
-    /// What was compared, the chosen first; at most [`crate::trace::CANDIDATES`] of them.
+    /// What was compared, the chosen first; at most [`switchyard_trace::trace::CANDIDATES`] of them.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub candidates: &'a [Candidate],
 }

@@ -2,12 +2,12 @@
 
 use super::summary::seconds;
 use super::{io_error, text_cell};
-use crate::order::Gather as _;
 use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit, WORK, Work};
-use crate::scenario::Scenario;
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
 use std::io::{self, Write};
+use switchyard_base::order::Gather as _;
+use switchyard_scenario::Scenario;
 
 /// The width of the column with the figures' names.
 const NAMES: usize = 18;
@@ -138,7 +138,7 @@ fn cost_against_p99(out: &mut String, table: &Table, heads: &[String]) -> std::f
     let marked = points.iter().zip(heads).zip(table.frontier().into_iter().zip(table.shortfalls()).map(standing));
     let mut rows: Vec<_> = marked.filter_map(|((point, head), standing)| Some(((*point)?, head, standing))).collect();
     // The bits of numbers that are not negative are in their order.
-    crate::order::sort_by_key(&mut rows, |([cost, _], ..)| (cost.abs().to_bits(), 0));
+    switchyard_base::order::sort_by_key(&mut rows, |([cost, _], ..)| (cost.abs().to_bits(), 0));
     if !rows.is_empty() {
         writeln!(out, "\n{:<NAMES$}{:>13}{:>13}", "cost against p99", "cost", "p99")?;
     }

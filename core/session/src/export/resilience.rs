@@ -1,9 +1,9 @@
 //! Clients, failure detection, self-healing, alerts and availability in a summary.
 
 use super::summary::{count, seconds};
-use crate::failure::Failure;
-use crate::view::{AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View};
 use std::fmt::{Result, Write as _};
+use switchyard_base::failure::Failure;
+use switchyard_world::view::{AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View};
 
 pub(super) fn resilience(out: &mut String, view: &View) -> Result {
     let Some(all) = &view.metrics.resilience else { return Ok(()) };

@@ -1,10 +1,10 @@
 //! Services and containers in a summary.
 
 use super::summary::seconds;
-use crate::scenario::ServiceKind;
-use crate::trace::Verdict;
-use crate::view::{ContainerView, ServiceView, View};
 use std::fmt::Write;
+use switchyard_scenario::ServiceKind;
+use switchyard_trace::trace::Verdict;
+use switchyard_world::view::{ContainerView, ServiceView, View};
 
 /// The most services, and the most containers, that get a line of their own.
 const LINES: usize = 40;

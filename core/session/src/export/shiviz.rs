@@ -5,11 +5,11 @@
 //! clock of an event that another one led to, or whose message it is, takes in that one's (Fidge, "Timestamps in message-passing
 //! systems that preserve the partial ordering", 1988; Mattern, "Virtual time and global states of distributed systems", 1989).
 
-use crate::ids::Seq;
-use crate::trace::{Candidate, Event, EventKind, Sink, Site};
-use crate::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
+use switchyard_base::ids::Seq;
+use switchyard_trace::trace::{Candidate, Event, EventKind, Sink, Site};
+use switchyard_world::world::World;
 
 /// The most parts that all clocks together have: 32 MB. Later events are left out; ShiViz draws far fewer.
 const PARTS: usize = 8_000_000;
@@ -143,9 +143,9 @@ fn quoted(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::clock::Time;
-    use crate::scenario::Scenario;
     use std::collections::BTreeMap;
+    use switchyard_base::clock::Time;
+    use switchyard_scenario::Scenario;
 
     type Clock = BTreeMap<String, u32>;
 

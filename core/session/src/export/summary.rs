@@ -2,16 +2,16 @@
 
 use super::Report;
 use super::services::services;
-use crate::balance::Balance;
-use crate::expect::Claim;
-use crate::place::Place;
-use crate::policy::{Family, ParamKind, Value};
-use crate::predict::Predict;
-use crate::progress::Progress;
-use crate::queue::Queue;
-use crate::scenario::{Binding, Scenario};
-use crate::view::{PolicyView, Series, Summary, Tally, View, WorkerView};
 use std::fmt::Write;
+use switchyard_base::policy::{Family, ParamKind, Value};
+use switchyard_policies::balance::Balance;
+use switchyard_policies::place::Place;
+use switchyard_policies::predict::Predict;
+use switchyard_policies::queue::Queue;
+use switchyard_scenario::{Binding, Scenario};
+use switchyard_world::expect::Claim;
+use switchyard_world::progress::Progress;
+use switchyard_world::view::{PolicyView, Series, Summary, Tally, View, WorkerView};
 
 /// The most workers that get a line of their own.
 const WORKERS: usize = 32;

@@ -3,10 +3,10 @@
 use super::race::{cell, estimate, heads, mark, seeds, share_undone, spread, trimmed};
 use super::{io_error, text_cell};
 use crate::race::{Cell, Crossing, Curves, MEASURES, Measure, Point, Unit, Work};
-use crate::scenario::Scenario;
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 use std::io::{self, Write};
+use switchyard_scenario::Scenario;
 
 /// The width of the column with the loads.
 const LOADS: usize = 8;

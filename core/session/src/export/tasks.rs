@@ -2,13 +2,13 @@
 
 use super::busy_time::BusyTime;
 use super::{Seconds, io_error, text_cell};
-use crate::clock::{Duration, Time};
-use crate::ids::{ClassId, NodeId, TaskId};
-use crate::trace::{Candidate, Event, EventKind, Sink};
-use crate::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Write as _};
 use std::io::{self, Write};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, NodeId, TaskId};
+use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_world::world::World;
 
 /// Bytes that are written at once.
 const BUFFER: usize = 1 << 16;

@@ -3,11 +3,11 @@
 //! What happens at one instant is compared as a whole, since the order within it means nothing. Once two lanes have parted,
 //! whatever follows is another history and is not looked at.
 
-use crate::clock::Time;
-use crate::ids::{NodeId, TaskId};
-use crate::trace::{Event, EventKind};
 use serde::Serialize;
 use std::collections::VecDeque;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_trace::trace::{Event, EventKind};
 
 /// A worker starts or stops a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -91,7 +91,7 @@ impl Divergence {
         let count = moves.iter().take_while(|(then, _)| *then == at).count();
         let mut moves: Vec<_> = moves.drain(..count).map(|(_, one)| one).collect();
         // A task that starts and stops at once does so any number of times.
-        crate::order::sort_by_key(&mut moves, |one| {
+        switchyard_base::order::sort_by_key(&mut moves, |one| {
             let doing = u64::from(one.doing == Doing::Stops) << 48;
             (doing | u64::from(one.node.0) << 32 | u64::from(one.task.0), 0)
         });
@@ -102,8 +102,8 @@ impl Divergence {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ids::Seq;
-    use crate::trace::{Rule, Site, Why};
+    use switchyard_base::ids::Seq;
+    use switchyard_trace::trace::{Rule, Site, Why};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -2,8 +2,8 @@
 
 use super::estimate::Estimate;
 use super::work::Work;
-use crate::view::{Metrics, Tally};
 use serde::Serialize;
+use switchyard_world::view::{Metrics, Tally};
 
 /// A metric of a whole run.
 pub struct Figure {

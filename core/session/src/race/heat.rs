@@ -8,10 +8,10 @@ use super::figure::{FIGURES, WORK};
 use super::pairs::{Pairs, Sum};
 use super::setting::{Lane, Refused};
 use super::work::Work;
-use crate::clock::Time;
-use crate::scenario::Scenario;
-use crate::trace::{Candidate, Event, Fingerprint, Sink};
-use crate::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard_world::world::World;
 
 pub(super) struct Heat {
     runners: Vec<Runner>,
@@ -82,7 +82,7 @@ impl Heat {
                 let name = self.runners[lane].world.task_name(task);
                 let message =
                     format!("{name} is not the same task as in the other lanes, or is missing in one of them");
-                Err(Refused::of(&lanes[lane], crate::scenario::Problem { path: String::new(), message }))
+                Err(Refused::of(&lanes[lane], switchyard_scenario::Problem { path: String::new(), message }))
             }
         }
     }
@@ -155,7 +155,7 @@ pub(super) fn share(world: &World, scenario: &Scenario) -> f64 {
     let share = match scenario.until {
         Some(until) => world.now().0 as f64 / until.0.max(1) as f64,
         None => {
-            let tasks = |source: &crate::scenario::Source| source.limit.unwrap_or(source.tasks.len() as u64);
+            let tasks = |source: &switchyard_scenario::Source| source.limit.unwrap_or(source.tasks.len() as u64);
             let tasks = scenario.workload.iter().map(tasks).sum::<u64>();
             world.tally().completed as f64 / tasks.max(1) as f64
         }

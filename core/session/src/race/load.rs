@@ -4,7 +4,7 @@
 //! counted as often as its speed. It counts the sources as they are while they send, and the nodes as they are at the
 //! start: a script that crashes or submits is part of every run and of no ρ. Memory and disk are not in it.
 
-use crate::scenario::{NodeSpec, Problem, Scenario, Source};
+use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 
 /// The offered load ρ of a scenario.
 ///

@@ -3,10 +3,10 @@
 //! Tasks are numbered in the order of arrival, so the same number is the same task. A task is kept until it has ended in
 //! all lanes, and so long only.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{ClassId, TaskId};
-use crate::trace::{Event, EventKind, Incident};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, TaskId};
+use switchyard_trace::trace::{Event, EventKind, Incident};
 
 /// What makes a task the same task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,8 +137,8 @@ impl Pair {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ids::{NodeId, ReplicaId, Seq};
-    use crate::trace::Site;
+    use switchyard_base::ids::{NodeId, ReplicaId, Seq};
+    use switchyard_trace::trace::Site;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,10 +1,10 @@
 //! Independent runs on all cores. Results come in the order of the runs, so nothing depends on how many cores there are.
 
-use crate::order::Sort as _;
 use std::num::NonZero;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
+use switchyard_base::order::Sort as _;
 
 /// Does so many runs and gives what came of them, or the error of the first that failed. A run tells how much of it is
 /// over, 0 to 1, and `tell` hears the same of all together.

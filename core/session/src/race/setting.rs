@@ -3,13 +3,13 @@
 //! `queue=fcfs,sjf` is an axis: a path and the values it takes. Several axes give every combination. Paths that begin with
 //! a policy (`queue`, `balance`, `place`, `predict`, `binding`, `detect`, `retry`, ...) need no `policies.` before them.
 
-use crate::consensus::ControlPolicy;
-use crate::scenario::{BatchJob, Input, Policies, Problem, Scenario, Step};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
+use switchyard_consensus::ControlPolicy;
+use switchyard_scenario::{BatchJob, Input, Policies, Problem, Scenario, Step};
 
 /// How many lanes a race has.
 pub const LANES: RangeInclusive<usize> = 2..=6;

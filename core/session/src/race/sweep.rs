@@ -9,11 +9,11 @@ use super::heat::share;
 use super::load::{load, scaled};
 use super::setting::{self, Lane, Refused, Setting};
 use super::work::{Work, shortfalls};
-use crate::clock::Time;
-use crate::scenario::{Problem, Scenario};
-use crate::world::World;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
+use switchyard_base::clock::Time;
+use switchyard_scenario::{Problem, Scenario};
+use switchyard_world::world::World;
 
 /// The default number of loads in a sweep.
 pub const POINTS: usize = 18;
@@ -113,8 +113,12 @@ type Outcome = (u64, [Option<f64>; 2], Work);
 /// # Errors
 /// What was expected, in words.
 pub fn loads(text: &str) -> Result<Vec<f64>, String> {
-    let wrong =
-        || format!("{:?}: expected loads such as 0.1..0.95, 0.1..0.95/10 or 0.5,0.8,0.9", crate::hint::short(text));
+    let wrong = || {
+        format!(
+            "{:?}: expected loads such as 0.1..0.95, 0.1..0.95/10 or 0.5,0.8,0.9",
+            switchyard_base::hint::short(text)
+        )
+    };
     let number = |text: &str| text.trim().parse::<f64>().map_err(|_| wrong());
     let Some((low, high)) = text.split_once("..") else {
         let rhos = text.split(',').map(number).collect::<Result<Vec<_>, _>>()?;

@@ -8,9 +8,9 @@
 //! in flight at the end are excused, as many as a stable queue holds, and more where two runs differ only in the order
 //! of their queues.
 
-use crate::clock::Time;
-use crate::view::{BatchJobView, BatchStatus, Metrics, Tally, View};
 use serde::{Deserialize, Serialize};
+use switchyard_base::clock::Time;
+use switchyard_world::view::{BatchJobView, BatchStatus, Metrics, Tally, View};
 
 /// The share of its work that a run may lose beyond another. More would hide its whole 99th percentile.
 const TOLERANCE: f64 = 0.01;

@@ -4,10 +4,10 @@ use super::Session;
 use super::branch::Moment;
 use super::search::Search;
 use super::tree::BranchId;
-use crate::clock::Time;
-use crate::scenario::Step;
-use crate::trace::{Event, Trace};
-use crate::view::View;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Step;
+use switchyard_trace::trace::{Event, Trace};
+use switchyard_world::view::View;
 
 /// Where two branches part. The first of each pair is of the present branch, the second of the one beside it.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,13 +4,13 @@ use super::history::Place;
 use super::shared::{Mark, Marks};
 use super::spans::Spans;
 use super::tree::BranchId;
-use crate::clock::Time;
-use crate::ids::Seq;
-use crate::scenario::{Problem, Scenario, Step};
-use crate::trace::{Candidate, Event, Fingerprint, Sink, Trace};
-use crate::view::{Span, View};
-use crate::world::World;
 use std::rc::Rc;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::Seq;
+use switchyard_scenario::{Problem, Scenario, Step};
+use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink, Trace};
+use switchyard_world::view::{Span, View};
+use switchyard_world::world::World;
 
 /// The most checkpoints of a branch ...
 const CHECKPOINTS: usize = 56;

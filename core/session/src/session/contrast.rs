@@ -1,10 +1,10 @@
 //! The differences between two branches at one moment: nodes, tasks, metrics.
 
-use crate::ids::{NodeId, ReplicaId, TaskId};
-use crate::order::Gather as _;
-use crate::view::{ControlView, View, WorkerView};
 use serde::Serialize;
 use std::collections::BTreeMap;
+use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
+use switchyard_base::order::Gather as _;
+use switchyard_world::view::{ControlView, View, WorkerView};
 
 /// What differs between two moments.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -88,7 +88,7 @@ pub fn contrast(here: &View, there: &View) -> Contrast {
 
 fn same_worker(here: &WorkerView, there: &WorkerView) -> bool {
     let tasks = |worker: &WorkerView| {
-        let of = |tasks: &[crate::view::TaskView]| tasks.iter().map(|task| task.id).collect::<Vec<_>>();
+        let of = |tasks: &[switchyard_world::view::TaskView]| tasks.iter().map(|task| task.id).collect::<Vec<_>>();
         (of(&worker.running), of(&worker.queue.tasks))
     };
     (here.health, here.suspected, here.cordoned) == (there.health, there.suspected, there.cordoned)

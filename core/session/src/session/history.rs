@@ -7,10 +7,10 @@
 use super::branch::{Branch, Moment};
 use super::tree::BranchId;
 use super::{EVENTS_MAX, Session};
-use crate::clock::Time;
-use crate::scenario::{Input, Scenario, Step};
 use std::collections::VecDeque;
 use std::rc::Rc;
+use switchyard_base::clock::Time;
+use switchyard_scenario::{Input, Scenario, Step};
 
 /// The most things that can be undone; the oldest is forgotten first.
 pub const UNDO_MAX: usize = 100;

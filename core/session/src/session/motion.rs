@@ -2,7 +2,7 @@
 //! more than the drawing.
 
 use super::Session;
-use crate::world::World;
+use switchyard_world::world::World;
 
 impl Session {
     /// The present moment: [`World::messages`], [`World::done`] and the like.
@@ -22,7 +22,7 @@ impl Session {
 mod tests {
     use super::*;
     use crate::builtin;
-    use crate::clock::Time;
+    use switchyard_base::clock::Time;
 
     #[test]
     fn what_moves_is_what_the_view_shows() {
@@ -46,7 +46,7 @@ mod tests {
                 assert_eq!(session.world().election_timer(node.id), node.election);
                 assert_eq!(session.world().current_term(node.id), node.replica.current_term.0);
                 timers += usize::from(node.election.is_some());
-                crashed += usize::from(node.health == crate::view::Health::Crashed);
+                crashed += usize::from(node.health == switchyard_world::view::Health::Crashed);
             }
         }
         assert!(messages > 100 && running > 100 && timers > 100 && crashed > 10);

@@ -5,10 +5,10 @@
 
 use super::beside::Parting;
 use super::branch::{Branch, Moment};
-use crate::clock::Time;
-use crate::ids::Seq;
-use crate::scenario::Step;
-use crate::trace::Event;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::Seq;
+use switchyard_scenario::Step;
+use switchyard_trace::trace::Event;
 
 /// The most events that come of one step, and then some.
 const KEPT: usize = 65_536;

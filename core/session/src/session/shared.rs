@@ -4,12 +4,12 @@
 use super::history::{Line, Outline, Place};
 use super::tree::BranchId;
 use super::{Numbers, Session};
-use crate::clock::Time;
-use crate::ids::Seq;
-use crate::scenario::{Problem, Scenario, Step};
-use crate::trace::Fingerprint;
 use std::fmt;
 use std::rc::Rc;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::Seq;
+use switchyard_scenario::{Problem, Scenario, Step};
+use switchyard_trace::trace::Fingerprint;
 
 /// The most hashes that are kept of a branch.
 pub const MARKS_MAX: usize = 8;

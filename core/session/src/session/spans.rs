@@ -1,11 +1,11 @@
 //! The bars of the Gantt chart, drawn from events as they come.
 
-use crate::clock::Time;
-use crate::ids::{ClassId, NodeId, Seq, TaskId};
-use crate::trace::RequeueReason;
-use crate::trace::{Event, EventKind, Site, Trace};
-use crate::view::{Outcome, Span, Stretch};
 use std::collections::VecDeque;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
+use switchyard_trace::trace::RequeueReason;
+use switchyard_trace::trace::{Event, EventKind, Site, Trace};
+use switchyard_world::view::{Outcome, Span, Stretch};
 
 /// The most bars that are kept; the oldest go first, a quarter at a time.
 const SPANS_MAX: usize = 50_000;

@@ -3,11 +3,11 @@
 use super::branch::{Branch, Moment};
 use super::history::UserAction;
 use super::{Rejected, Session};
-use crate::clock::{Duration, Time};
-use crate::hint;
-use crate::ids::Seq;
-use crate::scenario::{Input, Problem, Scenario, Step};
 use std::rc::Rc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::hint;
+use switchyard_base::ids::Seq;
+use switchyard_scenario::{Input, Problem, Scenario, Step};
 
 /// The most branches of a session; the oldest that is neither the first nor the present one goes first.
 pub const BRANCHES_MAX: usize = 16;

@@ -1,10 +1,10 @@
 //! Breakpoints: running until a condition holds or an event occurs, and stepping to the previous or next event.
 
 use super::Session;
-use crate::clock::Time;
-use crate::ids::Seq;
-use crate::predicate::{Happened, Happening, Names, Predicate};
-use crate::trace::{Event, EventKind};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::Seq;
+use switchyard_trace::predicate::{Happened, Happening, Names, Predicate};
+use switchyard_trace::trace::{Event, EventKind};
 
 /// Sentences that stop the run when they become true.
 #[derive(Clone, Debug, Default)]

@@ -6,12 +6,12 @@ mod stages;
 mod swarm;
 
 use crate::elastic::built_in;
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{Incident, JobEvent, Trace};
-use switchyard::view::{BatchView, View};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_session::builtin;
+use switchyard_trace::trace::{Incident, JobEvent, Trace};
+use switchyard_world::view::{BatchView, View};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -40,7 +40,7 @@ impl Run {
     }
 
     fn figure(&self, name: &str) -> f64 {
-        switchyard::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
+        switchyard_world::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
     }
 
     fn batch(&self) -> &BatchView {

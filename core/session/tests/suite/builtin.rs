@@ -1,10 +1,10 @@
 //! The scenarios that come with the program: each is sound, and its claims about itself are true.
 
-use switchyard::builtin::{SCENARIOS, TITLES, key_of, scenario};
-use switchyard::expect::{claims, figure};
-use switchyard::scenario::{FIGURES, Scenario};
-use switchyard::trace::Fingerprint;
-use switchyard::world::World;
+use switchyard_scenario::{FIGURES, Scenario};
+use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, scenario};
+use switchyard_trace::trace::Fingerprint;
+use switchyard_world::expect::{claims, figure};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,13 +1,13 @@
 //! Tests of causes: every chain leads to where it came from, and every cone agrees with the causes that are told.
 
-use switchyard::builtin;
-use switchyard::causality::{Chain, How, Origin, chain, cone};
-use switchyard::clock::{Duration, Time};
-use switchyard::consensus::raft::Why;
-use switchyard::ids::Seq;
-use switchyard::scenario::{Input, Submit};
-use switchyard::session::Session;
-use switchyard::trace::{Event, EventKind, MessageKind, Site};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::Seq;
+use switchyard_consensus::raft::Why;
+use switchyard_scenario::{Input, Submit};
+use switchyard_session::builtin;
+use switchyard_session::causality::{Chain, How, Origin, chain, cone};
+use switchyard_session::session::Session;
+use switchyard_trace::trace::{Event, EventKind, MessageKind, Site};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,13 +1,13 @@
 //! Tests of containers: start order, restarts, updates, drains, and that none of it depends on who leads.
 
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::ids::{ContainerId, NodeId};
-use switchyard::scenario::Scenario;
-use switchyard::session::Session;
-use switchyard::trace::{Event, EventKind, Exit, Fingerprint, StopReason, Trace, Verdict};
-use switchyard::view::{ContainerStatus, View};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ContainerId, NodeId};
+use switchyard_scenario::Scenario;
+use switchyard_session::session::Session;
+use switchyard_trace::trace::{Event, EventKind, Exit, Fingerprint, StopReason, Trace, Verdict};
+use switchyard_world::view::{ContainerStatus, View};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -565,7 +565,7 @@ fn a_session_goes_back_over_an_update() {
     session.seek(Time(40_000_000));
     session.seek(Time(11_000_000));
     assert_eq!(session.view(), before);
-    session.act(switchyard::scenario::Input::Scale { service: "web".to_owned(), replicas: 4 }).unwrap();
+    session.act(switchyard_scenario::Input::Scale { service: "web".to_owned(), replicas: 4 }).unwrap();
     session.seek(Time(60_000_000));
     assert_eq!(session.view().services[0].ready, 4);
     let mut again = Session::new(session.to_scenario()).unwrap();
@@ -578,7 +578,7 @@ fn inputs_that_make_no_sense_are_refused() {
     let mut session = Session::new(scenario(STACK)).unwrap();
     session.seek(Time(1_000_000));
     let mut refused = |input: &str| {
-        let step: switchyard::scenario::Step =
+        let step: switchyard_scenario::Step =
             scenario(&format!("{STACK}script: [{{at: 1s, {input}}}]\n")).script.remove(0);
         session.act(step.input).unwrap_err().0
     };

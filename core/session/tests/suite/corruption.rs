@@ -1,11 +1,11 @@
 //! Disks that corrupt entries and results, and what each reaction makes of that.
 
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{DiskEvent, Event, EventKind, Fingerprint, Invariant, Trace};
-use switchyard::view::{DiskFigures, Health, View};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_session::builtin;
+use switchyard_trace::trace::{DiskEvent, Event, EventKind, Fingerprint, Invariant, Trace};
+use switchyard_world::view::{DiskFigures, Health, View};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,13 +1,13 @@
 //! Tests of tasks that wait for others: nothing starts before what it waits for is done, whichever node fails.
 
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::ids::NodeId;
-use switchyard::scenario::Scenario;
-use switchyard::session::Session;
-use switchyard::trace::{Event, EventKind, RejectReason, Trace};
-use switchyard::view::{TaskStatus, VertexProgress};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::NodeId;
+use switchyard_scenario::Scenario;
+use switchyard_session::session::Session;
+use switchyard_trace::trace::{Event, EventKind, RejectReason, Trace};
+use switchyard_world::view::{TaskStatus, VertexProgress};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -4,12 +4,12 @@ mod data;
 mod horizontal;
 mod nodes;
 
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{Adjustment, Incident, Trace};
-use switchyard::view::View;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_session::builtin;
+use switchyard_trace::trace::{Adjustment, Incident, Trace};
+use switchyard_world::view::View;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -36,7 +36,7 @@ impl Run {
     }
 
     fn figure(&self, name: &str) -> f64 {
-        switchyard::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
+        switchyard_world::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
     }
 
     /// With their whole seconds.

@@ -3,8 +3,10 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use proptest::prelude::*;
-use switchyard::exercise::{Assignment, EXERCISES, Exercise, Foul, Refused, code, exercise, of_scenario, verify};
-use switchyard::scenario::{Step, from_text};
+use switchyard_scenario::{Step, from_text};
+use switchyard_session::exercise::{
+    Assignment, EXERCISES, Exercise, Foul, Refused, code, exercise, of_scenario, verify,
+};
 
 fn inputs(text: &str) -> Vec<Step> {
     from_text(text).expect("a solution is a list of inputs")
@@ -73,7 +75,7 @@ fn an_exercise_is_known_by_its_scenario() {
         let found = of_scenario(&exercise(key).unwrap().scenario).map(|exercise| exercise.key);
         assert_eq!(found, Some(key));
     }
-    assert!(of_scenario(&switchyard::builtin::scenario("playground").unwrap()).is_none());
+    assert!(of_scenario(&switchyard_session::builtin::scenario("playground").unwrap()).is_none());
 }
 
 const OWN: &str = "task: Crash the leader.\nscenario: first-election\nset: [until=5s]\nmay: [crash]\ninputs_max: 1\nend: [{when: control.offices = 2, say: Two leaders}]\n";

@@ -1,14 +1,14 @@
 //! Tests of placement by the kube-scheduler's rules in a world: where containers land, who makes way, and that each
 //! decision can say why.
 
-use switchyard::clock::Time;
-use switchyard::ids::{NodeId, TaskId};
-use switchyard::kube::{Filter, Outcome, Plugin, Reason};
-use switchyard::scenario::Scenario;
-use switchyard::session::Session;
-use switchyard::trace::{EventKind, StopReason, Trace, Verdict, Who};
-use switchyard::view::{ContainerStatus, FunnelView};
-use switchyard::world::World;
+use switchyard_algorithms::kube::{Filter, Outcome, Plugin, Reason};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_scenario::Scenario;
+use switchyard_session::session::Session;
+use switchyard_trace::trace::{EventKind, StopReason, Trace, Verdict, Who};
+use switchyard_world::view::{ContainerStatus, FunnelView};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -32,7 +32,7 @@ fn places(world: &World) -> Vec<String> {
     places
 }
 
-fn container_of(kind: &EventKind) -> Option<switchyard::ids::ContainerId> {
+fn container_of(kind: &EventKind) -> Option<switchyard_base::ids::ContainerId> {
     match *kind {
         EventKind::ContainerPlaced { container, .. } | EventKind::ContainerUnplaced { container, .. } => {
             Some(container)

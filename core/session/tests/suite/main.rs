@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_session as switchyard;
-
 mod batch;
 mod builtin;
 mod causality;

@@ -1,11 +1,11 @@
 //! Members and reads in a reader's hands: one step at a time, and each read in the way that it is asked for.
 
-use switchyard::clock::{Duration, Time};
-use switchyard::consensus::raft::{ReadRule, Why};
-use switchyard::consensus::{Refusal, Role};
-use switchyard::scenario::{Input, ReadWay, Scenario};
-use switchyard::session::Session;
-use switchyard::trace::{Event, EventKind};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_consensus::raft::{ReadRule, Why};
+use switchyard_consensus::{Refusal, Role};
+use switchyard_scenario::{Input, ReadWay, Scenario};
+use switchyard_session::session::Session;
+use switchyard_trace::trace::{Event, EventKind};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

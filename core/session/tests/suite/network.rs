@@ -2,13 +2,13 @@
 
 use crate::world::scenario;
 use std::collections::BTreeMap;
-use switchyard::clock::{Duration, Time};
-use switchyard::ids::{ReplicaId, Seq};
-use switchyard::scenario::{Impair, Input, Scenario, Slow};
-use switchyard::session::Session;
-use switchyard::trace::{DropReason, Event, EventKind, MessageKind, Site, Trace};
-use switchyard::view::Health;
-use switchyard::world::World;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_scenario::{Impair, Input, Scenario, Slow};
+use switchyard_session::session::Session;
+use switchyard_trace::trace::{DropReason, Event, EventKind, MessageKind, Site, Trace};
+use switchyard_world::view::Health;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -126,7 +126,7 @@ policies: {detect: {heartbeat: 1ms, timeout: 2h}}
 network: {latency: {fixed: 1h}}
 workload: [{tasks: [{arrival: 0s, work: 1s}]}]
 ");
-    let (w1, control) = (Site::Worker(switchyard::ids::NodeId(0)), Site::Control(ReplicaId(0)));
+    let (w1, control) = (Site::Worker(switchyard_base::ids::NodeId(0)), Site::Control(ReplicaId(0)));
     assert_eq!(crowd(&trace, w1, control), 1_024);
 }
 
@@ -209,7 +209,7 @@ script:
     assert_eq!((world.tally().completed, world.broken()), (40, None));
     let twice = dropped(&trace, DropReason::Duplicate);
     assert!(twice.len() > 10, "{}", twice.len());
-    for site in [Site::Gateway, Site::Worker(switchyard::ids::NodeId(0))] {
+    for site in [Site::Gateway, Site::Worker(switchyard_base::ids::NodeId(0))] {
         assert!(dropped(&trace, DropReason::Lost).iter().any(|event| event.site == site), "nothing lost at {site:?}");
     }
     // In order on every connection: submissions reach the gateway as they were sent.

@@ -1,12 +1,12 @@
 //! Tests of placement: no node is ever overfull, every task is placed in the end, and rules differ as they should.
 
-use switchyard::clock::Time;
-use switchyard::place::Place;
-use switchyard::policy::Family;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, Rule, Trace, Verdict, Who, Why};
-use switchyard::view::View;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::policy::Family;
+use switchyard_policies::place::Place;
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{EventKind, Rule, Trace, Verdict, Who, Why};
+use switchyard_world::view::View;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -50,7 +50,7 @@ fn every_task_is_done_and_no_node_overfull_under_every_rule() {
             let scenario = Scenario::parse(&busy(place, seed)).unwrap();
             let mut world = World::new(&scenario).unwrap();
             while world.next_time().is_some_and(|at| at < Time(90_000_000)) {
-                let to = world.now() + switchyard::clock::Duration::from_millis(700);
+                let to = world.now() + switchyard_base::clock::Duration::from_millis(700);
                 world.run(to, &mut ());
                 for worker in world.view().workers {
                     let full = worker.used.iter().zip(worker.capacity).any(|(used, whole)| *used > whole + 1e-9);
@@ -86,7 +86,7 @@ fn a_decision_says_which_nodes_had_room_and_what_was_compared() {
 
 /// Of one run: how many decisions told of a bound, how many of them that their plan is proved best.
 fn bounds(place: &str) -> (u32, u32) {
-    let scenario = switchyard::builtin::scenario("widths-linear-relaxation").unwrap();
+    let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
     let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", place);
     let (_, trace) = run(&text);
     let (mut seen, mut proved) = (0, 0);

@@ -2,14 +2,14 @@
 
 use crate::world::{run, scenario};
 use std::collections::BTreeMap;
-use switchyard::clock::{Duration, Time};
-use switchyard::consensus::raft::Why;
-use switchyard::ids::TaskId;
-use switchyard::rng::Rng;
-use switchyard::scenario::{All, ChangeWay, Impair, Input, Step};
-use switchyard::session::Session;
-use switchyard::trace::{DropReason, Event, EventKind, Fingerprint, Trace};
-use switchyard::world::World;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::rng::Rng;
+use switchyard_consensus::raft::Why;
+use switchyard_scenario::{All, ChangeWay, Impair, Input, Step};
+use switchyard_session::session::Session;
+use switchyard_trace::trace::{DropReason, Event, EventKind, Fingerprint, Trace};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

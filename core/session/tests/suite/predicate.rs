@@ -1,14 +1,14 @@
 //! Tests of sentences on a run: what is read, what is refused and where, and that a run stops at exactly the event.
 
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::expect::claims;
-use switchyard::predicate::{Happened, Happening, Predicate};
-use switchyard::scenario::Scenario;
-use switchyard::session::{Advanced, Hit, Session, Watch};
-use switchyard::trace::{EventKind, Fingerprint};
-use switchyard::view::TaskStatus;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_session::builtin;
+use switchyard_session::session::{Advanced, Hit, Session, Watch};
+use switchyard_trace::predicate::{Happened, Happening, Predicate};
+use switchyard_trace::trace::{EventKind, Fingerprint};
+use switchyard_world::expect::claims;
+use switchyard_world::view::TaskStatus;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -139,11 +139,11 @@ fn a_run_stops_at_exactly_the_event() {
     let hit = stop(&mut session, "task T7 finished").unwrap();
     let event = session.trace().get(hit.event).unwrap();
     assert!(matches!(event.kind, EventKind::TaskCompleted { task, .. } if task.0 == 6), "{event:?}");
-    assert_eq!(session.task(switchyard::ids::TaskId(6)).unwrap().status, TaskStatus::Completed);
+    assert_eq!(session.task(switchyard_base::ids::TaskId(6)).unwrap().status, TaskStatus::Completed);
     let end = session.view().next;
     assert_eq!(session.trace().iter().next_back().map(|event| event.seq.0 + 1), Some(end.0), "nothing was seen beyond");
     session.step_back();
-    assert_ne!(session.task(switchyard::ids::TaskId(6)).unwrap().status, TaskStatus::Completed);
+    assert_ne!(session.task(switchyard_base::ids::TaskId(6)).unwrap().status, TaskStatus::Completed);
     // It stays true, so it stops nothing again.
     session.step();
     assert_eq!(session.view().next, end);
@@ -169,7 +169,7 @@ fn two_leaders_are_found_where_a_stale_one_goes_on() {
     stop(&mut session, "two leaders").expect("the scenario is about that");
     let leads = |session: &Session| {
         let nodes = session.view().control;
-        nodes.iter().filter(|node| node.replica.role == switchyard::consensus::Role::Leader).count()
+        nodes.iter().filter(|node| node.replica.role == switchyard_consensus::Role::Leader).count()
     };
     assert_eq!(leads(&session), 2);
     session.step_back();

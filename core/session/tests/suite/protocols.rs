@@ -1,14 +1,15 @@
 //! Every protocol in a world: what all have to do, what their mistakes break, and how they differ side by side.
 
-use switchyard::clock::Time;
-use switchyard::consensus::{Consensus, ControlPolicy, Reason as _, profile};
-use switchyard::policy::Family as _;
-use switchyard::race::{lanes, of_protocols};
-use switchyard::scenario::Scenario;
-use switchyard::trace::{Candidate, Event, EventKind, Invariant, Sink};
-use switchyard::view::{ProbeFigures, View};
-use switchyard::world::World;
-use switchyard::{builtin, expect};
+use switchyard_base::clock::Time;
+use switchyard_base::policy::Family as _;
+use switchyard_consensus::{Consensus, ControlPolicy, Reason as _, profile};
+use switchyard_scenario::Scenario;
+use switchyard_session::builtin;
+use switchyard_session::race::{lanes, of_protocols};
+use switchyard_trace::trace::{Candidate, Event, EventKind, Invariant, Sink};
+use switchyard_world::expect;
+use switchyard_world::view::{ProbeFigures, View};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -7,19 +7,19 @@
 use proptest::prelude::{Just, Strategy, any, prop_assert, prop_assert_eq, prop_oneof, proptest};
 use proptest::test_runner::{Config, RngSeed};
 use std::fmt::Write as _;
-use switchyard::balance::{Balance, BalancePolicy};
-use switchyard::builtin;
-use switchyard::clock::Time;
-use switchyard::place::Place;
-use switchyard::policy::Family;
-use switchyard::queue::{Queue, QueuePolicy};
-use switchyard::race::{
+use switchyard_base::clock::Time;
+use switchyard_base::policy::Family;
+use switchyard_policies::balance::{Balance, BalancePolicy};
+use switchyard_policies::place::Place;
+use switchyard_policies::queue::{Queue, QueuePolicy};
+use switchyard_scenario::{Policies, Scenario};
+use switchyard_session::builtin;
+use switchyard_session::race::{
     FIGURES, LANES, Measure, Race, Setting, Sweep, Table, axis, lanes as race_lanes, loads, of_policies, product,
     setting,
 };
-use switchyard::scenario::{Policies, Scenario};
-use switchyard::trace::Fingerprint;
-use switchyard::world::World;
+use switchyard_trace::trace::Fingerprint;
+use switchyard_world::world::World;
 
 fn settings(axes: &[&str]) -> Vec<Setting> {
     product(&axes.iter().map(|text| axis(text).unwrap()).collect::<Vec<_>>()).unwrap()
@@ -204,7 +204,7 @@ workload:
     )
     .unwrap();
     for rho in [0.2, 0.5, 0.8] {
-        let mut world = World::new(&switchyard::race::at_load(&scenario, rho).unwrap()).unwrap();
+        let mut world = World::new(&switchyard_session::race::at_load(&scenario, rho).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         // The work done, over what could have been done: utilisation with each node counted by its speed.
         let view = world.view();

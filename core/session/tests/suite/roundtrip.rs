@@ -7,16 +7,16 @@ mod containers;
 use proptest::collection::{btree_map, vec};
 use proptest::option::of;
 use proptest::prelude::*;
-use switchyard::builtin;
-use switchyard::clock::{Duration, LONGEST, Time};
-use switchyard::ids::Seq;
-use switchyard::link::{self, Link};
-use switchyard::policy::{Family, ParamKind, Policy, Stack, Value};
-use switchyard::scenario::{
+use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::ids::Seq;
+use switchyard_base::policy::{Family, ParamKind, Policy, Stack, Value};
+use switchyard_scenario::{
     All, Arrivals, Binding, Bounds, ChangeWay, Client, Compare, Detect, Distribution, FaultRates, Faults, Impair,
     Input, Io, Keys, Network, NodeSpec, Place, Policies, ReadWay, Scenario, Slow, Source, Step, Submit, TaskSpec, Way,
 };
-use switchyard::session::{Mark, Offshoot, Session, Tree};
+use switchyard_session::builtin;
+use switchyard_session::link::{self, Link};
+use switchyard_session::session::{Mark, Offshoot, Session, Tree};
 
 /// Up to 30 years: beyond some 60, seconds as a 64-bit float no longer tell each microsecond.
 fn duration() -> impl Strategy<Value = Duration> {

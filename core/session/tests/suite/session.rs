@@ -1,10 +1,10 @@
 //! Tests of sessions: a moment is the same however it was reached.
 
-use switchyard::clock::{Duration, Time};
-use switchyard::rng::Rng;
-use switchyard::scenario::{Input, Scenario, Slow};
-use switchyard::session::Session;
-use switchyard::view::{Outcome, Span, Stretch};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::rng::Rng;
+use switchyard_scenario::{Input, Scenario, Slow};
+use switchyard_session::session::Session;
+use switchyard_world::view::{Outcome, Span, Stretch};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

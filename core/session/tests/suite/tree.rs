@@ -1,20 +1,20 @@
 //! Tests of the branches of a session: any way of going about in them leads to the state of a straight run, what is
 //! undone is as it was, and where two branches part is found.
 
-use switchyard::builtin::SCENARIOS;
-use switchyard::clock::{Duration, Time};
-use switchyard::queue::QueuePolicy;
-use switchyard::rng::Rng;
-use switchyard::scenario::{All, Input, Scenario, Submit};
-use switchyard::session::{BranchId, BranchView, Session, UNDO_MAX, UserAction, contrast};
-use switchyard::trace::{EventKind, Fingerprint};
-use switchyard::view::View;
-use switchyard::world::World;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::rng::Rng;
+use switchyard_policies::queue::QueuePolicy;
+use switchyard_scenario::{All, Input, Scenario, Submit};
+use switchyard_session::builtin::SCENARIOS;
+use switchyard_session::session::{BranchId, BranchView, Session, UNDO_MAX, UserAction, contrast};
+use switchyard_trace::trace::{EventKind, Fingerprint};
+use switchyard_world::view::View;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn builtin(key: &str) -> Scenario {
-    switchyard::builtin::scenario(key).unwrap()
+    switchyard_session::builtin::scenario(key).unwrap()
 }
 
 /// Number, name, origin and how much was done by hand.

@@ -1,11 +1,11 @@
 //! Tests of the world: textbook schedules, conservation laws, failures, exactly once.
 
-use switchyard::builtin;
-use switchyard::clock::{Duration, Time};
-use switchyard::ids::TaskId;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, Fingerprint, RequeueReason, Trace};
-use switchyard::world::World;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_scenario::Scenario;
+use switchyard_session::builtin;
+use switchyard_trace::trace::{EventKind, Fingerprint, RequeueReason, Trace};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -408,7 +408,7 @@ script: [{script}]
 "
         ));
         assert_eq!(world.tally().waiting + world.tally().running, 0);
-        let end = |event: &switchyard::trace::Event| match event.kind {
+        let end = |event: &switchyard_trace::trace::Event| match event.kind {
             EventKind::TaskFinished { task, .. } => Some((task.0, event.at.0)),
             _ => None,
         };

@@ -7,15 +7,15 @@
 use proptest::prelude::{prop_assert, prop_assert_eq, proptest};
 use proptest::test_runner::{Config, RngSeed};
 use serde_json::{Value, json};
-use switchyard::balance::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
-use switchyard::clock::{Duration, Time};
-use switchyard::ids::{NodeId, RegionId, Resources, TaskId};
-use switchyard::policy::Family;
-use switchyard::rng::Rng;
-use switchyard::scenario::Scenario;
-use switchyard::solve::solve;
-use switchyard::trace::Fingerprint;
-use switchyard::world::World;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
+use switchyard_base::policy::Family;
+use switchyard_base::rng::Rng;
+use switchyard_policies::balance::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
+use switchyard_scenario::Scenario;
+use switchyard_solve::solve;
+use switchyard_trace::trace::Fingerprint;
+use switchyard_world::world::World;
 
 /// A balancer by itself.
 struct Bench {

@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_solve as switchyard;
-
 mod balancing;
 mod parameters;
 mod solve;

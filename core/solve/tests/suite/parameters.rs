@@ -2,7 +2,7 @@
 
 use crate::solve::answers;
 use serde_json::{Value, json};
-use switchyard::solve::solve_with_notes;
+use switchyard_solve::solve_with_notes;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

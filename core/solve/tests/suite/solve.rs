@@ -4,7 +4,7 @@
 //! from textbooks, from runs of nginx, Ciw and OSTEP's programs, and from queueing theory.
 
 use serde_json::{Value, json};
-use switchyard::solve::solve;
+use switchyard_solve::solve;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

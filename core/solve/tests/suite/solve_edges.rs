@@ -2,7 +2,7 @@
 
 use crate::solve::{answers, cases, documents};
 use serde_json::{Value, json};
-use switchyard::solve::solve;
+use switchyard_solve::solve;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

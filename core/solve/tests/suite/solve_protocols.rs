@@ -4,7 +4,7 @@
 //! A case asserts only the keys that its `then` has. Each message under `sends` must be among those sent.
 
 use serde_json::{Value, json};
-use switchyard::solve::solve;
+use switchyard_solve::solve;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

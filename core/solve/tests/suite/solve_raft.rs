@@ -4,7 +4,7 @@
 //! must be among those sent; a text such as `<2` compares a number.
 
 use serde_json::{Value, json};
-use switchyard::solve::solve;
+use switchyard_solve::solve;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -7,12 +7,12 @@
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
 use proptest::test_runner::{Config, RngSeed};
 use serde_json::{Value, json};
-use switchyard::clock::Time;
-use switchyard::ids::TaskId;
-use switchyard::scenario::Scenario;
-use switchyard::solve::solve;
-use switchyard::trace::{Event, EventKind, Trace};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::TaskId;
+use switchyard_scenario::Scenario;
+use switchyard_solve::solve;
+use switchyard_trace::trace::{Event, EventKind, Trace};
+use switchyard_world::world::World;
 
 /// Jobs with an id, an arrival, a length, a priority, and tickets that are their weight too.
 fn jobs() -> impl Strategy<Value = Value> {

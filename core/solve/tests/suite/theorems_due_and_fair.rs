@@ -10,11 +10,11 @@ use proptest::prelude::{Just, Strategy, prop_assert, prop_assert_eq, proptest};
 use proptest::test_runner::{Config, RngSeed};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
-use switchyard::solve::solve;
-use switchyard::trace::{EventKind, Trace};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_solve::solve;
+use switchyard_trace::trace::{EventKind, Trace};
+use switchyard_world::world::World;
 
 fn answer(kind: &str, case: &Value) -> Value {
     let answers = solve(&json!({"kind": kind, "cases": [case]}).to_string());

@@ -7,12 +7,12 @@
 //! matching, a leader that has the last committed entry has all before it; and of a log that only grew, the old part
 //! was looked at already.
 
-use crate::consensus::{Index, Payload, Protocol, Role, Status, Term};
-use crate::ids::ReplicaId;
-use crate::order::SliceQueue;
 use crate::trace::{Invariant, Violation};
 use rustc_hash::FxHasher;
 use std::hash::{Hash, Hasher};
+use switchyard_base::ids::ReplicaId;
+use switchyard_base::order::SliceQueue;
+use switchyard_consensus::{Index, Payload, Protocol, Role, Status, Term};
 
 /// How many of the last entries are remembered: far more than replicas are ever apart between two snapshots.
 const REMEMBERED: usize = 4_096;
@@ -228,8 +228,8 @@ fn hash_of(what: &impl Hash) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::consensus::raft::{Params, Raft, Setting, SettingRole, Storage};
-    use crate::consensus::{Boot, Entry, Membership, Outbox, Payload, ReplicaSet, Stamp};
+    use switchyard_consensus::raft::{Params, Raft, Setting, SettingRole, Storage};
+    use switchyard_consensus::{Boot, Entry, Membership, Outbox, Payload, ReplicaSet, Stamp};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,7 +1,7 @@
 //! Event kinds that a breakpoint can wait for, or the playhead can jump to.
 
-use crate::consensus::{Milestone, Role};
 use crate::trace::{Event, EventKind};
+use switchyard_consensus::{Milestone, Role};
 
 /// A kind of event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

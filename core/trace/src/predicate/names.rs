@@ -2,7 +2,7 @@
 
 use super::facts::Who;
 use super::{Mistake, Name, Quantity, Test};
-use crate::hint::{hint, short};
+use switchyard_base::hint::{hint, short};
 
 /// The names that exist in a run.
 #[derive(Default)]

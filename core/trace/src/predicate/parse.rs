@@ -14,7 +14,7 @@ use super::facts::{Gauge, NodeState, TaskState, Who};
 use super::happening::Happening;
 use super::token::{Token, UNITS, What, tokens};
 use super::{How, Mistake, Name, Quantity, Test, released_name};
-use crate::hint::{hint, short};
+use switchyard_base::hint::{hint, short};
 
 /// The deepest nesting of sentences.
 const DEPTH: usize = 64;

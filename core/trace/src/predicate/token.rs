@@ -1,7 +1,7 @@
 //! The tokenizer of predicates: each token with its position.
 
 use super::Mistake;
-use crate::hint::short;
+use switchyard_base::hint::short;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Token {

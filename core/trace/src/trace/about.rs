@@ -1,8 +1,8 @@
 //! Accessors for the subjects of an event.
 
 use super::{EventKind, Incident};
-use crate::consensus::{AnyNote, Milestone, Reason as _};
-use crate::ids::{ContainerId, TaskId};
+use switchyard_base::ids::{ContainerId, TaskId};
+use switchyard_consensus::{AnyNote, Milestone, Reason as _};
 
 impl From<AnyNote> for EventKind {
     fn from(note: AnyNote) -> Self {

@@ -1,7 +1,7 @@
 //! The events of autoscaling and rebalancing.
 
-use crate::ids::{NodeId, ServiceId, TaskId};
 use serde::Serialize;
+use switchyard_base::ids::{NodeId, ServiceId, TaskId};
 
 /// An event about the size of the cluster or the place of its data. `pool` is a place among the scenario's pools.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]

@@ -1,7 +1,7 @@
 //! The events of disks that corrupt what they hold.
 
-use crate::ids::{NodeId, ReplicaId, TaskId};
 use serde::{Deserialize, Serialize};
+use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 
 /// An event about corrupted data. `index` is a place in the log of the control node where it happens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]

@@ -1,12 +1,12 @@
 //! The events of clients, failure detectors, self-healing, alerts and redundancy.
 
 use super::{Adjustment, JobEvent};
-use crate::clock::Duration;
-use crate::failure::Failure;
-use crate::guard::Circuit;
-use crate::heal::Remedy;
-use crate::ids::{NodeId, RequestId, TaskId};
 use serde::Serialize;
+use switchyard_base::clock::Duration;
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{NodeId, RequestId, TaskId};
+use switchyard_policies::guard::Circuit;
+use switchyard_policies::heal::Remedy;
 
 /// An event about resilience. `guard`, `admit` and `heal` are places in the tables of those families.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]

@@ -1,8 +1,8 @@
 //! The events of batch jobs.
 
-use crate::clock::Duration;
-use crate::ids::TaskId;
 use serde::Serialize;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::TaskId;
 
 /// An event about a batch job. `job` is a place among the scenario's jobs, `stage` one among that job's stages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]

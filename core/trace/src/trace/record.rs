@@ -4,10 +4,10 @@
 //! session have one past, and it is kept once.
 
 use super::{Candidate, Event, Sink};
-use crate::clock::Time;
-use crate::ids::Seq;
 use std::collections::VecDeque;
 use std::sync::Arc;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::Seq;
 
 /// How many events a full chunk has.
 const CHUNK: usize = 2_048;
@@ -189,9 +189,9 @@ impl Sink for Trace {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::clock::Time;
-    use crate::ids::{NodeId, TaskId};
     use crate::trace::{EventKind, Site};
+    use switchyard_base::clock::Time;
+    use switchyard_base::ids::{NodeId, TaskId};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

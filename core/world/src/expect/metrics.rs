@@ -92,7 +92,7 @@ const fn metric(key: &'static str, label: &'static str, unit: Unit) -> Metric {
     Metric { key, label, unit }
 }
 
-/// Every metric that `expect` accepts. [`crate::predicate::plain_name`] gives the name under which a key is shown.
+/// Every metric that `expect` accepts. [`switchyard_trace::predicate::plain_name`] gives the name under which a key is shown.
 pub const METRICS: &[Metric] = &[
     metric("makespan", "makespan", Seconds),
     metric("throughput", "throughput", PerSecond),
@@ -248,8 +248,8 @@ pub const METRICS: &[Metric] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::predicate::plain_name;
-    use crate::scenario::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES, Scenario};
+    use switchyard_scenario::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES, Scenario};
+    use switchyard_trace::predicate::plain_name;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,11 +1,11 @@
 //! The ledger's commands, their outcomes, and its records of tasks and nodes.
 
 use super::ContainerCommand;
-use crate::clock::{Duration, Time};
-use crate::consensus::SessionId;
-use crate::ids::{NodeId, TaskId};
-use crate::trace::{PolicyFamily, RequeueReason};
 use crate::view::TaskStatus;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_consensus::SessionId;
+use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 
 /// A change to the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -5,10 +5,10 @@
 //! later. A new container says which number it is to get: of two leaders that make the same one, one is refused.
 
 use super::{ContainerCommand, Ledger, Outcome, Told};
-use crate::ids::{ContainerId, NodeId, ServiceId};
-use crate::trace::StopReason;
 use crate::view::ContainerStatus;
 use std::collections::BTreeMap;
+use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
+use switchyard_trace::trace::StopReason;
 
 /// What the ledger knows of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,8 +1,8 @@
 //! Container commands: log entries that change the ledger's containers or its shard map.
 
-use crate::ids::{ContainerId, NodeId, ServiceId};
-use crate::trace::{Displaced, StopReason};
 use crate::view::ContainerStatus;
+use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
+use switchyard_trace::trace::{Displaced, StopReason};
 
 /// A change to the containers or the shard map of a ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -5,7 +5,7 @@
 //! empty leaves the map.
 
 use super::{Ledger, Outcome};
-use crate::ids::NodeId;
+use switchyard_base::ids::NodeId;
 
 /// By shard, a slot for each replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

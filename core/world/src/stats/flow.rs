@@ -1,8 +1,8 @@
 //! The numbers of waiting and running tasks: exact integrals over time, and a time series in bounded buckets.
 
 use super::{FIRST_WIDTH, Gauge};
-use crate::clock::{Duration, Time};
 use crate::view::{SERIES_BUCKETS, Series};
+use switchyard_base::clock::{Duration, Time};
 
 /// How many tasks wait and run, over time.
 #[derive(Clone, Debug)]

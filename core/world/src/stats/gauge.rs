@@ -1,6 +1,6 @@
 //! A gauge: a count, and its integral since it was last read.
 
-use crate::clock::Time;
+use switchyard_base::clock::Time;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Gauge {

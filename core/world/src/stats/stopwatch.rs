@@ -1,6 +1,6 @@
 //! A stopwatch: the total time for which a condition has held.
 
-use crate::clock::{Duration, Time};
+use switchyard_base::clock::{Duration, Time};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Stopwatch {

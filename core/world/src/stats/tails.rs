@@ -6,9 +6,9 @@
 
 use super::histogram::Histogram;
 use super::nearest_rank;
-use crate::clock::{Duration, Time};
 use crate::view::{LATENCY_BUCKETS, Latency};
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
 
 /// Steps of [`Histogram`] to one step here.
 const COARSE: usize = 4;
@@ -127,7 +127,7 @@ fn count(counts: &mut Vec<u32>, place: usize, more: u32) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,7 +1,7 @@
 //! Gathers a [`Trend`] in bounded memory: when the run outgrows the buckets, each two become one.
 
-use crate::clock::{Duration, Time};
 use crate::view::Trend;
+use switchyard_base::clock::{Duration, Time};
 
 /// The most buckets of a line.
 const BUCKETS: u64 = 128;

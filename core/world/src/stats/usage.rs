@@ -3,8 +3,8 @@
 //! Workers integrate what they use themselves. At the end of each bucket their sums are read, and the differences kept:
 //! nothing is measured twice, and a bucket is exact.
 
-use crate::clock::{Duration, Time};
 use crate::view::SERIES_BUCKETS;
+use switchyard_base::clock::{Duration, Time};
 
 /// Sums since the start of the run, in thousandths of a processor times microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The view of batch jobs and their queues.
 
-use crate::ids::ClassId;
 use serde::Serialize;
+use switchyard_base::ids::ClassId;
 
 /// Jobs, queues, and what preemption and speculation have cost.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]

@@ -1,10 +1,10 @@
 //! The view of services and their containers.
 
-use crate::clock::Time;
-use crate::ids::{ContainerId, NodeId, ServiceId};
-use crate::scenario::{Condition, ServiceKind};
-use crate::trace::{StopReason, Verdict};
 use serde::Serialize;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
+use switchyard_scenario::{Condition, ServiceKind};
+use switchyard_trace::trace::{StopReason, Verdict};
 
 /// The status of a container in the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

@@ -1,10 +1,10 @@
 //! The view of a replicated control plane.
 
 use super::Health;
-use crate::clock::{Duration, Time};
-use crate::consensus::{Details, Index, Numbering, ReplicaView, Term};
-use crate::ids::{ContainerId, NodeId, RegionId, ReplicaId, ServiceId, TaskId};
 use serde::Serialize;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ContainerId, NodeId, RegionId, ReplicaId, ServiceId, TaskId};
+use switchyard_consensus::{Details, Index, Numbering, ReplicaView, Term};
 
 /// The protocol of a replicated control plane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -46,7 +46,7 @@ pub struct ControlView {
     pub election: Option<TimerView>,
     /// The timer that makes it, as a leader, be heard.
     pub heartbeat: Option<TimerView>,
-    /// The last entries of its log, at most [`crate::consensus::LOG_SHOWN`]; the last is that of `replica.last_index`.
+    /// The last entries of its log, at most [`switchyard_consensus::LOG_SHOWN`]; the last is that of `replica.last_index`.
     pub log: Vec<EntryView>,
     /// How fast its clock runs; 1 is right.
     pub clock_rate: f64,

@@ -1,8 +1,8 @@
 //! One decision by the kube-scheduler's rules as a funnel: filter, score, weigh, choose.
 
-use crate::ids::{NodeId, Seq};
-use crate::kube::{Filter, Outcome, Plugin, Tie};
 use serde::Serialize;
+use switchyard_algorithms::kube::{Filter, Outcome, Plugin, Tie};
+use switchyard_base::ids::{NodeId, Seq};
 
 /// Why a container or a task was placed where it was, or could not be.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

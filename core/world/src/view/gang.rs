@@ -1,7 +1,7 @@
 //! The view of a gang that waits for capacity.
 
-use crate::clock::Time;
-use crate::ids::NodeId;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::NodeId;
 
 /// The room that a job asks for at once, and what it has of it.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,6 +1,6 @@
 //! The view of a task's role in its batch job.
 
-use crate::ids::TaskId;
+use switchyard_base::ids::TaskId;
 
 /// A task that a batch job has submitted.
 #[derive(Clone, Copy, Debug, PartialEq)]

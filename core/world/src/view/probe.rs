@@ -1,7 +1,7 @@
-//! The metrics of a control plane, as measured by the probe of [`crate::scenario::Compare`].
+//! The metrics of a control plane, as measured by the probe of [`switchyard_scenario::Compare`].
 
-use crate::clock::Time;
 use serde::Serialize;
+use switchyard_base::clock::Time;
 
 /// Availability and cost since the probe's first answer. Times in seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]

@@ -1,12 +1,12 @@
 //! The view of clients, failure detection, self-healing, alerts and availability. Durations are in seconds.
 
 use super::Stat;
-use crate::clock::Duration;
-use crate::failure::Failure;
-use crate::guard::Circuit;
-use crate::ids::{ClassId, NodeId, Seq, TaskId};
-use crate::scenario::{Errors, Policies};
 use serde::Serialize;
+use switchyard_base::clock::Duration;
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
+use switchyard_policies::guard::Circuit;
+use switchyard_scenario::{Errors, Policies};
 
 /// The resilience of a run. A part that the run does not use is absent.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -1,7 +1,7 @@
 //! The view of one iteration of a horizontal autoscaler's control loop.
 
-use crate::clock::Time;
-use crate::trace::{ScaleBasis, ScaleLimit};
+use switchyard_base::clock::Time;
+use switchyard_trace::trace::{ScaleBasis, ScaleLimit};
 
 /// What an autoscaler measured and decided. The trace has only the turns that changed something.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -29,13 +29,13 @@ mod figures;
 mod members;
 
 use super::{Timer, World};
-use crate::clock::{Duration, Time};
-use crate::ids::{Seq, TaskId};
-use crate::pending::TimerId;
-use crate::scenario::{self, Shared};
-use crate::trace::{AnySink, Incident, JobEvent, Site};
 use plan::Plan;
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{Seq, TaskId};
+use switchyard_base::pending::TimerId;
+use switchyard_scenario::{self as scenario, Shared};
+use switchyard_trace::trace::{AnySink, Incident, JobEvent, Site};
 
 /// The state of all parts.
 #[derive(Clone)]

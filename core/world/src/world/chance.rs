@@ -1,7 +1,7 @@
 //! Reseeding: other random futures of the same past.
 
 use super::World;
-use crate::rng::Rng;
+use switchyard_base::rng::Rng;
 
 impl World {
     /// From here on arrivals, service times, latencies, losses, election timeouts and balancers draw other values. What is

@@ -27,14 +27,14 @@ mod sharding;
 mod figures;
 
 use super::{Timer, World};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, Seq};
 use crate::ledger::{Command, ContainerCommand};
-use crate::scenario::{Autoscale, Scenario, Shared};
-use crate::trace::{Adjustment, AnySink, Incident, Site};
 use crate::view::Trend;
 pub use sharding::Sharding;
 pub(super) use store::Read;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, Seq};
+use switchyard_scenario::{Autoscale, Scenario, Shared};
+use switchyard_trace::trace::{Adjustment, AnySink, Incident, Site};
 
 /// The state of all parts.
 #[derive(Clone)]

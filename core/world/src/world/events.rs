@@ -1,9 +1,9 @@
 //! Events: numbers each one and hands it to the sink, with the candidates that its decision compared.
 
 use super::World;
-use crate::consensus::AnyNote;
-use crate::ids::Seq;
-use crate::trace::{AnySink, Event, EventKind, Site};
+use switchyard_base::ids::Seq;
+use switchyard_consensus::AnyNote;
+use switchyard_trace::trace::{AnySink, Event, EventKind, Site};
 
 impl World {
     /// Tells what happened, and returns the event's number as the cause of what follows; `None` when the sink is off.

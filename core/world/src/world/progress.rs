@@ -13,11 +13,11 @@ mod waits;
 
 use super::World;
 use super::clients::source::Task;
-use crate::clock::{Duration, Time};
-use crate::consensus::Settings as _;
-use crate::ids::TaskId;
-use crate::policy::Value;
 use crate::progress::{Cause, Progress, Unfinished};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::policy::Value;
+use switchyard_consensus::Settings as _;
 use waits::{Survey, Wait};
 
 /// The part of every bound that covers the fixed timers: those of the gateway, of reports, and of 16 losses in a row.

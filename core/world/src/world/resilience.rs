@@ -35,15 +35,15 @@ pub use redundancy::UnitState;
 
 use super::elastic::Elastic;
 use super::{Timer, World};
-use crate::clock::Time;
-use crate::heal::Signal;
-use crate::ids::{NodeId, ReplicaId, RequestId, Seq, TaskId};
 use crate::ledger::Command;
-use crate::pending::{Rank, TimerId};
-use crate::scenario::{Errors, Input, Scenario};
-use crate::trace::{AnySink, EventKind, Incident, RequeueReason, Site};
 use crate::view::ResilienceView;
 use std::collections::BTreeMap;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, ReplicaId, RequestId, Seq, TaskId};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_policies::heal::Signal;
+use switchyard_scenario::{Errors, Input, Scenario};
+use switchyard_trace::trace::{AnySink, EventKind, Incident, RequeueReason, Site};
 
 /// The state of all parts.
 #[derive(Clone, Default)]
@@ -194,7 +194,11 @@ impl World {
     /// Sets a timer, unless its moment is never. At one instant answers come before timeouts.
     pub(super) fn due(&mut self, at: Time, due: Timer) -> TimerId {
         let rank = if matches!(due, Timer::Answer(_) | Timer::Call(_)) { Rank::Completion } else { Rank::Timer };
-        if at.0 >= crate::clock::LONGEST { TimerId::NONE } else { self.pending.set(at.max(self.now), rank, due) }
+        if at.0 >= switchyard_base::clock::LONGEST {
+            TimerId::NONE
+        } else {
+            self.pending.set(at.max(self.now), rank, due)
+        }
     }
 
     /// The control node whose dispatcher is at work.

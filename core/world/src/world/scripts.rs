@@ -5,14 +5,14 @@
 
 use super::World;
 use super::scheduler::policies::Choice;
-use crate::clock::Time;
-use crate::interpreter::{Datum, PRINTED_MAX};
-use crate::policy::{Family, Policy};
-use crate::queue::{Item, QueueDiscipline};
-use crate::scenario::Problem;
-use crate::script::{Halt, Printed, Role, meter, records};
-use crate::trace::AnySink;
 use std::sync::Arc;
+use switchyard_base::clock::Time;
+use switchyard_base::interpreter::{Datum, PRINTED_MAX};
+use switchyard_base::policy::{Family, Policy};
+use switchyard_policies::queue::{Item, QueueDiscipline};
+use switchyard_policies::script::{Halt, Printed, Role, meter, records};
+use switchyard_scenario::Problem;
+use switchyard_trace::trace::AnySink;
 
 /// So many operations take about as long as a step without a script.
 const OPERATIONS_PER_STEP: u64 = 16;

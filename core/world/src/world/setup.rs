@@ -1,19 +1,19 @@
 //! The immutable configuration of a run: names, sources, distances. Shared by all clones of a world.
 
 use super::scripts::share_names;
-use crate::balance::geoproximity::{EARTH_KM, central_angle};
-use crate::clock::{Duration, Time};
-use crate::dist::{ArrivalSampler, KeySampler, Sampler};
-use crate::graph::Graph;
-use crate::ids::{ClassId, RegionId, Resources, TenantId};
-use crate::order::sort_by_key;
-use crate::place::Outline;
-use crate::predict::Features;
-use crate::scenario::{Arrivals, Batch, Io, Policies, Scenario, Source, TaskSpec, TaskTraits};
 use crate::world::clients::keys::{KeyNames, TaskKey};
 use crate::world::containers::services::ServiceSetup;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
+use switchyard_base::graph::Graph;
+use switchyard_base::ids::{ClassId, RegionId, Resources, TenantId};
+use switchyard_base::order::sort_by_key;
+use switchyard_policies::balance::geoproximity::{EARTH_KM, central_angle};
+use switchyard_policies::place::Outline;
+use switchyard_policies::predict::Features;
+use switchyard_scenario::{Arrivals, Batch, Io, Policies, Scenario, Source, TaskSpec, TaskTraits};
 
 pub(in crate::world) struct Setup {
     pub until: Time,

@@ -2,9 +2,9 @@
 
 use super::World;
 use super::workers::server::ServerId;
-use crate::failure::Failure;
-use crate::ids::{ContainerId, NodeId, ReplicaId, RequestId, TaskId};
-use crate::trace::AnySink;
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, RequestId, TaskId};
+use switchyard_trace::trace::AnySink;
 
 /// Something that is due at a moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

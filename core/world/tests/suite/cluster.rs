@@ -1,11 +1,11 @@
 //! Tests of nodes and the containers on them: lost nodes, daemons, what is counted, and clusters that run already.
 
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, Trace};
-use switchyard::view::{ContainerStatus, View};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{EventKind, Trace};
+use switchyard_world::view::{ContainerStatus, View};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -19,7 +19,7 @@ fn run(text: &str) -> (World, Trace) {
 
 /// On which node each container is.
 fn places(view: &View) -> BTreeMap<&str, &str> {
-    let name = |node: Option<switchyard::ids::NodeId>| node.map_or("", |node| &view.workers[node.index()].name);
+    let name = |node: Option<switchyard_base::ids::NodeId>| node.map_or("", |node| &view.workers[node.index()].name);
     view.containers.iter().map(|container| (&*container.name, name(container.node))).collect()
 }
 

@@ -1,9 +1,9 @@
 //! Features together, in scenarios that are small enough to work out on paper. Each comment has the calculation.
 
-use switchyard::clock::Time;
-use switchyard::expect::{claims, figure};
-use switchyard::scenario::Scenario;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_world::expect::{claims, figure};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -2,14 +2,14 @@
 //! several nodes, behind a placement rule, when it comes into force in the middle of a run, and when leaders change.
 
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::policy::Family;
-use switchyard::queue::Queue;
-use switchyard::rng::Rng;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, Trace};
-use switchyard::view::View;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::policy::Family;
+use switchyard_base::rng::Rng;
+use switchyard_policies::queue::Queue;
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{EventKind, Trace};
+use switchyard_world::view::View;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

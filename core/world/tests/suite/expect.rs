@@ -1,9 +1,9 @@
 //! Expectations against a run. A unit test that runs a world would have all of it compiled a second time.
 
-use switchyard::clock::Time;
-use switchyard::expect::{Claim, claims};
-use switchyard::scenario::Scenario;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_world::expect::{Claim, claims};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

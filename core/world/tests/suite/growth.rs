@@ -3,13 +3,13 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-use switchyard::clock::Time;
-use switchyard::place::{Place, PlacePolicy};
-use switchyard::policy::Family;
-use switchyard::scenario::{Input, Scenario, Step};
-use switchyard::trace::{Candidate, Event, EventKind, Sink};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::policy::Family;
+use switchyard_policies::place::{Place, PlacePolicy};
+use switchyard_scenario::{Input, Scenario, Step};
 use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
+use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_world::world::World;
 
 const TURNS: u64 = 3;
 

@@ -2,10 +2,10 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-use switchyard::clock::Time;
-use switchyard::scenario::{Input, Scenario};
-use switchyard::trace::Fingerprint;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::{Input, Scenario};
+use switchyard_trace::trace::Fingerprint;
+use switchyard_world::world::World;
 
 fn scenario(script: &str) -> Result<Scenario, String> {
     let text = format!(

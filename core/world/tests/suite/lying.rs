@@ -1,11 +1,11 @@
 //! What becomes of the promises when what Raft relies on does not hold: a disk that calls writes durable and loses them.
 
 use std::collections::BTreeSet;
-use switchyard::clock::Time;
-use switchyard::ids::ReplicaId;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, Invariant, Trace, Violation};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::ReplicaId;
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{EventKind, Invariant, Trace, Violation};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

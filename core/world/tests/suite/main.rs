@@ -2,8 +2,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-extern crate switchyard_world as switchyard;
-
 mod cluster;
 mod combined;
 mod disciplines;

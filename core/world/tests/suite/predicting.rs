@@ -1,12 +1,12 @@
 //! What a prediction changes, and what it does not: disciplines and balancers go by it, work goes by the truth.
 
-use switchyard::clock::Time;
-use switchyard::policy::Family;
-use switchyard::predict::Predict;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, Fingerprint, Trace};
-use switchyard::view::View;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::policy::Family;
+use switchyard_policies::predict::Predict;
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{EventKind, Fingerprint, Trace};
+use switchyard_world::view::View;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,10 +1,10 @@
 //! Tests of checks and restarts, with the times that the rules of Kubernetes and Docker lead to.
 
-use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, Trace};
-use switchyard::view::ContainerStatus;
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{EventKind, Trace};
+use switchyard_world::view::ContainerStatus;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

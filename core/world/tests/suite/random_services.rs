@@ -4,12 +4,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
-use switchyard::ids::{ContainerId, NodeId};
-use switchyard::rng::Rng;
-use switchyard::scenario::{Scenario, ServiceKind};
-use switchyard::trace::{Event, EventKind, Exit, StopReason, Trace};
-use switchyard::view::View;
-use switchyard::world::World;
+use switchyard_base::ids::{ContainerId, NodeId};
+use switchyard_base::rng::Rng;
+use switchyard_scenario::{Scenario, ServiceKind};
+use switchyard_trace::trace::{Event, EventKind, Exit, StopReason, Trace};
+use switchyard_world::view::View;
+use switchyard_world::world::World;
 
 const SEEDS: u64 = 60;
 
@@ -133,8 +133,9 @@ fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>)
             assert!(service.completed <= service.desired, "{}", service.name);
         }
         let Some(budget) = spec.budget else { continue };
-        let leaves =
-            |it: &&switchyard::view::ContainerView| it.service.index() == place && it.stop == Some(StopReason::Evicted);
+        let leaves = |it: &&switchyard_world::view::ContainerView| {
+            it.service.index() == place && it.stop == Some(StopReason::Evicted)
+        };
         let now = view.containers.iter().filter(leaves).count();
         if now > evicted.insert(place, now).unwrap_or(0) {
             let must_stay = budget.must_stay(service.desired);

@@ -2,11 +2,11 @@
 //! (Raft paper section 8; dissertation section 6.3). And about workers that are heard of again under another leader.
 
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::ids::{NodeId, TaskId};
-use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, MessageKind, Site, Trace};
-use switchyard::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{EventKind, MessageKind, Site, Trace};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -80,7 +80,7 @@ fn the_next_leader_knows_what_the_last_one_answered() {
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     let by_another = trace.iter().filter(|event| {
         matches!(event.kind, EventKind::SubmitRepeated { .. })
-            && event.site != Site::Control(switchyard::ids::ReplicaId(0))
+            && event.site != Site::Control(switchyard_base::ids::ReplicaId(0))
     });
     assert!(!repeats.is_empty() && by_another.count() > 0);
 }
@@ -94,7 +94,7 @@ fn clients_whose_session_was_closed_open_another() {
     let (times, _) = recorded(&trace);
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     let opened = trace.iter().filter(|event| matches!(event.kind, EventKind::SessionOpened { .. })).count();
-    let expired = |event: &&switchyard::trace::Event| {
+    let expired = |event: &&switchyard_trace::trace::Event| {
         matches!(event.kind, EventKind::MessageSent { what: MessageKind::Expired, .. })
     };
     assert!(opened > 5 && trace.iter().filter(expired).count() > 5, "{opened}");

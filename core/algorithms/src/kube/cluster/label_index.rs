@@ -6,8 +6,8 @@
 use super::TemplateId;
 use crate::kube::label::Selector;
 use crate::kube::pod::PodTemplate;
-use crate::order;
 use std::collections::BTreeMap;
+use switchyard_base::order;
 
 /// Invariant: each list ascends strictly.
 type ByValue = BTreeMap<String, Vec<TemplateId>>;

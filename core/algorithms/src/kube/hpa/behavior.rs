@@ -9,8 +9,8 @@
 //! up to at most max(2n, 4) at each look: 1, 4, 8, 16, where the defaults here give 1, 5, 10, 20. Percentages are exact here
 //! and doubles there, so a step may differ by 1 pod: 10 % more than 50 are 55 here and 56 there.
 
-use crate::clock::{Duration, Time};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
 
 /// What a policy counts in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,7 +11,7 @@ use super::bounds::kinds_bound;
 use super::{Kinds, Pattern};
 use crate::optimize::knapsack::knapsack;
 use crate::optimize::{Budget, Meter};
-use crate::order::Sort as _;
+use switchyard_base::order::Sort as _;
 
 /// What a whole price of 1 is counted in.
 const PRICE: f64 = (1_u64 << 32) as f64;

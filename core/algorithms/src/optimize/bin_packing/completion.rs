@@ -150,7 +150,7 @@ impl Filling<'_> {
 mod tests {
     use super::{Kinds, Meter, complete};
     use crate::optimize::Budget;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

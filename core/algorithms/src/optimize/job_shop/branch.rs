@@ -99,7 +99,7 @@ mod tests {
     use super::{Branch, Meter, Schedule, Shop, Verdict, Windows};
     use crate::optimize::Budget;
     use crate::optimize::job_shop::Operation;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,7 +1,7 @@
 //! A job shop schedule: the order on each machine, and the times that follow from it.
 
 use super::{Schedule, Shop};
-use crate::order::Sort as _;
+use switchyard_base::order::Sort as _;
 
 /// An order of the operations on every machine, without a cycle, with the longest ways that follow from it.
 #[derive(Clone)]

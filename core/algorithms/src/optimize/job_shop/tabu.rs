@@ -9,7 +9,7 @@
 use super::schedule::Sequence;
 use super::{Schedule, Shop};
 use crate::optimize::Meter;
-use crate::rng::Rng;
+use switchyard_base::rng::Rng;
 
 /// So many moves without gain, and the walk starts anew.
 const PATIENCE: u32 = 5_000;

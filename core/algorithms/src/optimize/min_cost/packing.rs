@@ -8,9 +8,9 @@
 use super::{Node, RESOURCES_MAX, Set};
 use crate::optimize::fit::Shares;
 use crate::optimize::{Budget, Meter, members};
-use crate::order::Sort as _;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use switchyard_base::order::Sort as _;
 
 /// The most failures that are remembered.
 const FAILURES_MAX: usize = 200_000;

@@ -1,6 +1,6 @@
 //! The filters, read naively: every question is asked of every pod again.
 
-use switchyard::kube::{
+use switchyard_algorithms::kube::{
     Bound, Cluster, Container, Effect, Labels, Node, NodeId, NodePolicy, PodId, PodTemplate, PodTerm, SpreadConstraint,
     Status, WhenUnsatisfiable,
 };

@@ -1,11 +1,11 @@
 //! Random clusters, step by step: nodes come, change and go, pods are placed and end.
 
-use switchyard::kube::{
+use switchyard_algorithms::kube::{
     Container, Decision, Effect, Labels, Node, NodeAffinity, NodeId, NodePolicy, NodeTerm, Operator, PodId,
     PodTemplate, PodTerm, Quantities, Requirement, Scheduler, Selector, SpreadConstraint, Taint, Toleration,
     TolerationOperator, Weighted, WhenUnsatisfiable,
 };
-use switchyard::rng::Rng;
+use switchyard_base::rng::Rng;
 
 /// What the pods of a cluster ask for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,9 +3,9 @@
 use crate::optimize::config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
-use switchyard::optimize::heft::{Dag, Schedule};
-use switchyard::optimize::list::{Rule, map};
-use switchyard::optimize::start_order::{Cycle, start_order};
+use switchyard_algorithms::optimize::heft::{Dag, Schedule};
+use switchyard_algorithms::optimize::list::{Rule, map};
+use switchyard_algorithms::optimize::start_order::{Cycle, start_order};
 
 type Edges = Vec<(usize, usize, u64)>;
 

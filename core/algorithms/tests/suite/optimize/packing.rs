@@ -3,9 +3,9 @@
 use crate::optimize::config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
-use switchyard::optimize::fit::{Fit, Order, bins, pack};
-use switchyard::optimize::min_cost::{self, Node};
-use switchyard::optimize::{Budget, bin_packing, makespan, vector_packing};
+use switchyard_algorithms::optimize::fit::{Fit, Order, bins, pack};
+use switchyard_algorithms::optimize::min_cost::{self, Node};
+use switchyard_algorithms::optimize::{Budget, bin_packing, makespan, vector_packing};
 
 /// The fewest bins, by giving every item to every bin in use and to a new one.
 fn fewest(items: &[Vec<u64>], room: &mut Vec<Vec<u64>>, capacity: &[u64]) -> usize {

@@ -3,11 +3,11 @@
 use crate::optimize::config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
-use switchyard::optimize::Budget;
-use switchyard::optimize::assignment::assign;
-use switchyard::optimize::generalized_assignment;
-use switchyard::optimize::knapsack::knapsack;
-use switchyard::optimize::linear::{Answer, Program, Relation, Row, Sense, solve};
+use switchyard_algorithms::optimize::Budget;
+use switchyard_algorithms::optimize::assignment::assign;
+use switchyard_algorithms::optimize::generalized_assignment;
+use switchyard_algorithms::optimize::knapsack::knapsack;
+use switchyard_algorithms::optimize::linear::{Answer, Program, Relation, Row, Sense, solve};
 
 fn sums(values: &[u64]) -> Vec<u64> {
     (0..1_usize << values.len())

@@ -3,8 +3,8 @@
 use crate::optimize::config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
-use switchyard::optimize::Budget;
-use switchyard::optimize::job_shop::{Operation, solve};
+use switchyard_algorithms::optimize::Budget;
+use switchyard_algorithms::optimize::job_shop::{Operation, solve};
 
 type Jobs = Vec<Vec<Operation>>;
 

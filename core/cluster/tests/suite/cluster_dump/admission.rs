@@ -2,7 +2,7 @@
 
 use super::{Edit, cause, cluster, file, node, object, pod, said, workload};
 use serde_json::{Value, json};
-use switchyard::cluster::{Change, Fits};
+use switchyard_cluster::{Change, Fits};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

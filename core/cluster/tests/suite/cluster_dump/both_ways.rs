@@ -2,9 +2,9 @@
 
 use super::{Edit, HOSTNAME, REQUIRED, cluster, list, node, object, pod, workload};
 use serde_json::{Value, json};
-use switchyard::clock::Time;
-use switchyard::cluster::Snapshot;
-use switchyard::import::{Imported, open};
+use switchyard_base::clock::Time;
+use switchyard_cluster::Snapshot;
+use switchyard_import::{Imported, open};
 use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

@@ -2,7 +2,7 @@
 
 use super::{Edit, cluster, file, list, node, object, pod, said};
 use serde_json::json;
-use switchyard::cluster::{EXAMPLE, File, Snapshot, is_dump};
+use switchyard_cluster::{EXAMPLE, File, Snapshot, is_dump};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -7,7 +7,7 @@
 use super::{cluster, each};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use switchyard::cluster::{Change, Phrase, Sentence, Snapshot, Why, listed};
+use switchyard_cluster::{Change, Phrase, Sentence, Snapshot, Why, listed};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

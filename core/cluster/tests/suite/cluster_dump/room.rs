@@ -2,8 +2,8 @@
 
 use super::{Edit, ZONE, budget, cluster, file, node, object, pod};
 use serde_json::{Value, json};
-use switchyard::cluster::Phrase;
-use switchyard::rng::Rng;
+use switchyard_base::rng::Rng;
+use switchyard_cluster::Phrase;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

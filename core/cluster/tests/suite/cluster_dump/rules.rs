@@ -3,9 +3,9 @@
 
 use super::{Edit, cluster, each, node, object, pod};
 use serde_json::{Value, json};
-use switchyard::cluster::{Change, Phrase};
-use switchyard::kube::Plugin;
-use switchyard::rng::Rng;
+use switchyard_algorithms::kube::Plugin;
+use switchyard_base::rng::Rng;
+use switchyard_cluster::{Change, Phrase};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -2,7 +2,7 @@
 
 use super::{Edit, REQUIRED, ZONE, budget, file, list, node, object, pod};
 use serde_json::{Value, json};
-use switchyard::cluster::{Change, EXAMPLE, File, Names, Phrase, Snapshot, from_link, is_dump, shared, to_link};
+use switchyard_cluster::{Change, EXAMPLE, File, Names, Phrase, Snapshot, from_link, is_dump, shared, to_link};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -3,7 +3,7 @@
 use super::sharing::{anonymous, answers};
 use super::{Edit, budget, cause, cluster, list, node, pod, workload};
 use serde_json::{Value, json};
-use switchyard::cluster::{Change, Detail, WhatIf};
+use switchyard_cluster::{Change, Detail, WhatIf};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

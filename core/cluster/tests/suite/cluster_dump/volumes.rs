@@ -3,7 +3,7 @@
 use super::sharing::{anonymous, answers};
 use super::{Edit, HOSTNAME, ZONE, cause, cluster, list, node, object, pod, workload};
 use serde_json::{Value, json};
-use switchyard::cluster::Change;
+use switchyard_cluster::Change;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -2,7 +2,7 @@
 
 use super::{Edit, ZONE, budget, cluster, node, pod, said};
 use serde_json::{Value, json};
-use switchyard::cluster::{Change, SetbackKind, WhatIf};
+use switchyard_cluster::{Change, SetbackKind, WhatIf};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -4,11 +4,11 @@ use crate::raft::cluster::{Cluster, Envelope, id};
 use crate::raft::machine::Command;
 use crate::raft::properties::Seen;
 use std::collections::BTreeMap;
-use switchyard::clock::Duration;
-use switchyard::consensus::raft::{Params, Reads, Rules, Timer, Why};
-use switchyard::consensus::{Change, ReplicaSet, Request, Response, Role};
-use switchyard::ids::ReplicaId;
-use switchyard::rng::Rng;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+use switchyard_base::rng::Rng;
+use switchyard_consensus::raft::{Params, Reads, Rules, Timer, Why};
+use switchyard_consensus::{Change, ReplicaSet, Request, Response, Role};
 
 const MS: u64 = 1_000;
 /// How long faults go on.

@@ -2,9 +2,9 @@
 
 use crate::raft::machine::{Command, Machine, digest};
 use std::collections::BTreeMap;
-use switchyard::consensus::raft::Log;
-use switchyard::consensus::{Entry, Index, Payload, RequestId, Term};
-use switchyard::ids::ReplicaId;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::raft::Log;
+use switchyard_consensus::{Entry, Index, Payload, RequestId, Term};
 
 /// What was ever seen of one place of the log in one term.
 struct Seen {

@@ -4,13 +4,13 @@ use crate::raft::checker::Checker;
 use crate::raft::machine::{Command, Machine};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use switchyard::clock::Duration;
-use switchyard::consensus::raft::{self, Params, Raft, Setting, SettingRole, Timer, Why};
-use switchyard::consensus::{
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::raft::{self, Params, Raft, Setting, SettingRole, Timer, Why};
+use switchyard_consensus::{
     Boot, Change, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol, ReplicaSet,
     ReplicaView, Request, RequestId, Response, Role, SessionId, Stamp, Term,
 };
-use switchyard::ids::ReplicaId;
 
 pub type Replica = Raft<Command, Arc<Machine>>;
 pub type Message = raft::Message<Command, Arc<Machine>>;

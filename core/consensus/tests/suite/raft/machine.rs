@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
-use switchyard::consensus::{Admission, Entry, Index, Payload, Sessions};
+use switchyard_consensus::{Admission, Entry, Index, Payload, Sessions};
 
 /// Commands are numbers, each wanted once.
 pub type Command = u32;

@@ -4,9 +4,9 @@
 
 use crate::raft::chaos::Chaos;
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard::consensus::Term;
-use switchyard::consensus::raft::{FollowReason, ReadRule, Rules, TransferStep, VoteRule, Why};
-use switchyard::ids::ReplicaId;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::Term;
+use switchyard_consensus::raft::{FollowReason, ReadRule, Rules, TransferStep, VoteRule, Why};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,7 +1,7 @@
 //! Whole applications, written as people write them: every service gets as far as it should.
 
 use super::{read, read_all};
-use switchyard::scenario::Condition;
+use switchyard_scenario::Condition;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,7 +1,7 @@
 //! The `deploy` section: replicas, resources, placement and updates.
 
 use super::{Opened, read};
-use switchyard::scenario::{Amounts, Portion, ServiceKind};
+use switchyard_scenario::{Amounts, Portion, ServiceKind};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

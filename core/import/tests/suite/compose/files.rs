@@ -1,7 +1,7 @@
 //! Projects of several files: includes, `extends` and overrides.
 
 use super::{open, read, read_all, refused};
-use switchyard::scenario::{Condition, RestartPolicy};
+use switchyard_scenario::{Condition, RestartPolicy};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

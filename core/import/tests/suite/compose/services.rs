@@ -1,8 +1,8 @@
 //! Settings of a service: image, health check, restart policy and dependencies.
 
 use super::{read, read_all, refused};
-use switchyard::clock::Duration;
-use switchyard::scenario::{Condition, RestartPolicy, ServiceKind, Unhealthy};
+use switchyard_base::clock::Duration;
+use switchyard_scenario::{Condition, RestartPolicy, ServiceKind, Unhealthy};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

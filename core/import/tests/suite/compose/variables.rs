@@ -1,7 +1,7 @@
 //! Variables: what they become, where their values come from, and what is said of those without one.
 
 use super::{open, read, read_all, refused};
-use switchyard::scenario::RestartPolicy;
+use switchyard_scenario::RestartPolicy;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,9 +1,9 @@
 //! What a run says of the work that it leaves undone.
 
 use super::{page, run};
-use switchyard::clock::Time;
-use switchyard::lab::Subject;
-use switchyard::progress::Cause;
+use switchyard_base::clock::Time;
+use switchyard_laboratory::Subject;
+use switchyard_world::progress::Cause;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

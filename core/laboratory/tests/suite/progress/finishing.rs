@@ -1,9 +1,9 @@
 //! Runs that have to finish: a backlog at the gateway, tasks beside containers, a lease that lapses.
 
 use super::{page, run, run_into};
-use switchyard::place::Place;
-use switchyard::policy::Family as _;
-use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
+use switchyard_base::policy::Family as _;
+use switchyard_policies::place::Place;
+use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -205,7 +205,7 @@ struct RuledOut(u32);
 
 impl Sink for RuledOut {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        let is_out = |candidate: &Candidate| candidate.verdict == switchyard::trace::Verdict::Down;
+        let is_out = |candidate: &Candidate| candidate.verdict == switchyard_trace::trace::Verdict::Down;
         self.0 += u32::from(matches!(event.kind, EventKind::TaskAssigned { .. }) && candidates.iter().any(is_out));
     }
 }

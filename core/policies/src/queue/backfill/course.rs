@@ -3,9 +3,9 @@
 
 mod windows;
 
-use crate::clock::{Duration, Time};
-use crate::ids::NodeId;
 use std::cell::OnceCell;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::NodeId;
 use windows::Bounds;
 
 /// Amounts that may fall below zero, when more is promised than there will be.

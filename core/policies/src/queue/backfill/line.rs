@@ -5,9 +5,9 @@
 
 use super::course::Amounts;
 use super::plan::Slot;
-use crate::clock::Duration;
-use crate::ids::{Resources, TaskId};
 use crate::queue::Item;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{Resources, TaskId};
 
 /// A task that waits, with the room that is set aside for it.
 #[derive(Clone)]

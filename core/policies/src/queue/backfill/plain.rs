@@ -1,11 +1,11 @@
 //! The plain form of backfilling: at every look the whole plan is made anew, and every task looks for room. What [`Backfill`]
 //! decides is the same, to the last tie.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, Resources, TaskId};
-use crate::order::sort_by_key;
 use crate::queue::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline};
-use crate::rng::Rng;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, Resources, TaskId};
+use switchyard_base::order::sort_by_key;
+use switchyard_base::rng::Rng;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

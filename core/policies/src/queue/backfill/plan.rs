@@ -8,9 +8,9 @@
 //! was planned: a task that ends as predicted changes nothing.
 
 use super::course::{Amounts, Course, Room};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, TaskId};
 use crate::queue::{Cluster, Item};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, TaskId};
 
 /// Room for a task that waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -9,11 +9,11 @@
 //! [`Ordered`](crate::queue::ordered::Ordered), with an index that makes any removal cheap.
 
 use super::search_tree::SearchTree;
-use crate::clock::{Duration, Time};
-use crate::ids::TaskId;
 use crate::queue::Item;
 use crate::queue::ordered::Waiting;
 use std::collections::BTreeMap;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
 
 #[derive(Clone)]
 pub(super) struct AgingQueue {
@@ -121,7 +121,7 @@ mod tests {
     use super::*;
     use crate::queue::one_worker::item;
     use crate::queue::ordered::Ordered;
-    use crate::rng::Rng;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,6 +1,6 @@
 //! A batch of rows, buffered between a run and the database.
 
-use crate::clock::{Duration, Time};
+use switchyard_base::clock::{Duration, Time};
 
 /// A value of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -1,9 +1,9 @@
 //! The design of a sweep: the part of its plan that a database stores.
 
 use crate::race::Setting;
-use crate::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use switchyard_scenario::Scenario;
 
 /// The most settings of a sweep: the scenario of each is in memory.
 pub const SETTINGS_MAX: usize = 1_000;

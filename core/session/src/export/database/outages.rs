@@ -1,9 +1,9 @@
 //! Outages: intervals in which a node was crashed or paused, or there was no leader.
 
-use crate::clock::Time;
-use crate::ids::ReplicaId;
-use crate::trace::{Event, EventKind, Site};
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::ReplicaId;
+use switchyard_trace::trace::{Event, EventKind, Site};
 
 #[derive(Clone, Copy)]
 pub struct Outage {

@@ -2,16 +2,16 @@
 
 use super::batch::{Batch, Cell, Table, row};
 use super::outages::Outages;
-use crate::clock::Time;
-use crate::consensus::{Milestone, Role};
 use crate::export::lives::{Attempt, Life, Lives};
 use crate::export::ndjson::Line;
 use crate::export::{Report, metrics};
-use crate::ids::{ClassId, NodeId, ReplicaId, Seq};
-use crate::scenario::Scenario;
-use crate::trace::{Candidate, Event, EventKind, Fingerprint, Incident, Sink, Site};
-use crate::world::World;
 use std::collections::BTreeSet;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq};
+use switchyard_consensus::{Milestone, Role};
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Incident, Sink, Site};
+use switchyard_world::world::World;
 
 /// What a run is made from.
 pub struct Origin<'a> {

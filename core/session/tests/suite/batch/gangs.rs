@@ -1,12 +1,12 @@
 //! Gangs start whole, stop whole, and never block one another.
 
 use super::{Run, built_in, parse};
-use switchyard::batch::gang::{Admission, Gang, starts};
-use switchyard::clock::{Duration, SECOND, Time};
-use switchyard::rng::Rng;
-use switchyard::scenario::{Batch, Distribution, GangAdmission, Scenario};
-use switchyard::trace::JobEvent;
-use switchyard::world::World;
+use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::rng::Rng;
+use switchyard_policies::batch::gang::{Admission, Gang, starts};
+use switchyard_scenario::{Batch, Distribution, GangAdmission, Scenario};
+use switchyard_trace::trace::JobEvent;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,7 +1,7 @@
 //! Guaranteed shares are lent and taken back, and what that wastes is counted.
 
 use super::{Run, built_in, parse};
-use switchyard::clock::{SECOND, Time};
+use switchyard_base::clock::{SECOND, Time};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

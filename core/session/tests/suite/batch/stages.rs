@@ -1,8 +1,8 @@
 //! Map, shuffle and reduce: locality, skew, stragglers and their copies.
 
 use super::{Run, built_in, parse};
-use switchyard::race::{Race, setting};
-use switchyard::trace::JobEvent;
+use switchyard_session::race::{Race, setting};
+use switchyard_trace::trace::JobEvent;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

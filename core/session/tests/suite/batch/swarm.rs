@@ -2,9 +2,9 @@
 
 use super::{Run, parse};
 use std::collections::BTreeMap;
-use switchyard::rng::Rng;
-use switchyard::trace::{EventKind, Fingerprint};
-use switchyard::world::World;
+use switchyard_base::rng::Rng;
+use switchyard_trace::trace::{EventKind, Fingerprint};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

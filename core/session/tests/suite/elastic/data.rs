@@ -1,11 +1,11 @@
 //! Shards that follow the nodes.
 
 use super::{Run, built_in, parse};
-use switchyard::ids::NodeId;
-use switchyard::partition::{Layout, Partitioner, shard_of};
-use switchyard::rng::Rng;
-use switchyard::trace::{Adjustment, EventKind};
-use switchyard::world::World;
+use switchyard_base::ids::NodeId;
+use switchyard_base::rng::Rng;
+use switchyard_policies::partition::{Layout, Partitioner, shard_of};
+use switchyard_trace::trace::{Adjustment, EventKind};
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

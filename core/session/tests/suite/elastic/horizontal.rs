@@ -2,8 +2,8 @@
 
 use super::{Run, built_in, parse};
 use serde_json::Value;
-use switchyard::scenario::Scenario;
-use switchyard::trace::{Adjustment, EventKind, ScaleBasis, ScaleLimit};
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{Adjustment, EventKind, ScaleBasis, ScaleLimit};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,10 +1,10 @@
 //! The node autoscaler and the bill.
 
 use super::{Run, built_in, parse};
-use switchyard::race::{self, Race};
-use switchyard::trace::{Adjustment, EventKind, Retirement};
-use switchyard::view::Health;
-use switchyard::world::World;
+use switchyard_session::race::{self, Race};
+use switchyard_trace::trace::{Adjustment, EventKind, Retirement};
+use switchyard_world::view::Health;
+use switchyard_world::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -131,7 +131,8 @@ fn a_script_may_name_a_node_of_a_pool() {
     let run = cluster(2, "", "", script);
     let in_service = run.view.workers.iter().filter(|worker| worker.health != Health::Removed);
     assert_eq!(in_service.map(|worker| worker.name.as_str()).collect::<Vec<_>>(), ["w1", "small-2"]);
-    let mistyped = switchyard::builtin::scenario("node-pools").unwrap().with(&[("script", "[{at: 0, crash: smal-1}]")]);
+    let mistyped =
+        switchyard_session::builtin::scenario("node-pools").unwrap().with(&[("script", "[{at: 0, crash: smal-1}]")]);
     assert_eq!(mistyped.unwrap_err().path, "script.0.crash");
 }
 
@@ -187,6 +188,6 @@ fn a_race_tells_the_frontier_of_price_against_p99() {
         ["as-is", "autoscale.services.0.target=85", "autoscale.services.0.target=55", "autoscale.nodes.unneeded=10m"];
     let mut race = Race::new(&scenario, &lanes.map(|lane| race::setting(lane).unwrap()), 1).unwrap();
     while !race.advance(10_000).unwrap() {}
-    let json = switchyard::export::race::json(&scenario, &race.table());
+    let json = switchyard_session::export::race::json(&scenario, &race.table());
     assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85", "target=55"]));
 }

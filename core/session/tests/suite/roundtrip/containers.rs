@@ -6,7 +6,7 @@ use proptest::option::of;
 use proptest::prelude::*;
 use proptest::sample::select;
 use std::collections::BTreeMap;
-use switchyard::scenario::{
+use switchyard_scenario::{
     Affinity, All, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, Health, Image, Input, Match,
     NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy, Operator, PodAffinity, PodPreference, PodTerm,
     Portion, Restart, RestartPolicy, Rollout, ServiceKind, ServiceSpec, Spread, Taint, TaintEffect, Toleration,

@@ -5,12 +5,12 @@
 //! fingerprints hold both to the same values: their test uses these functions natively, and `take` in wasm.
 
 use super::Fingerprint;
-use crate::clock::Time;
-use crate::consensus::AnyNote;
-use crate::ids::Seq;
 use crate::trace::{Candidate, EventKind, MessageKind, Site};
 use std::hash::Hash;
 use std::mem::discriminant;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::Seq;
+use switchyard_consensus::AnyNote;
 
 /// The discriminants of [`EventKind::Consensus`] and [`EventKind::Protocol`]. Released fingerprints depend on them.
 const CONSENSUS: isize = 26;

@@ -3,13 +3,13 @@
 //! Recalls follow from the state, not from an event: a new leader finds cancelled tasks and broken gangs by itself.
 
 use super::Batch;
-use crate::batch::hierarchy::Amounts;
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
-use crate::trace::{AnySink, EventKind, JobEvent, RejectReason, Site};
 use crate::view::{QueueView, SHOWN};
 use crate::world::World;
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
+use switchyard_policies::batch::hierarchy::Amounts;
+use switchyard_trace::trace::{AnySink, EventKind, JobEvent, RejectReason, Site};
 
 /// A recall may overtake its order. It is repeated after so long, and sent so often at most.
 const RECALL_AGAIN: Duration = Duration::SECOND;

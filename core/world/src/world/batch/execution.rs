@@ -4,11 +4,11 @@
 //! neither wait for each other nor write their checkpoints together.
 
 use super::{Batch, Member};
-use crate::clock::Duration;
-use crate::ids::{NodeId, Seq, TaskId};
-use crate::queue::Item;
-use crate::trace::{AnySink, JobEvent, Site};
 use crate::world::World;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 impl Batch {
     pub(super) fn waste(&mut self, member: Member, work: Duration) {

@@ -1,11 +1,11 @@
 //! The metrics of jobs and queues, and their view.
 
-use crate::batch::hierarchy::{Amounts, Usage};
-use crate::clock::{Duration, Time};
-use crate::ids::ReplicaId;
-use crate::scenario::Shared;
 use crate::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 use crate::world::World;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::ReplicaId;
+use switchyard_policies::batch::hierarchy::{Amounts, Usage};
+use switchyard_scenario::Shared;
 
 #[derive(Clone, Default)]
 pub(super) struct Counts {

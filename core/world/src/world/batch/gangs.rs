@@ -1,10 +1,10 @@
 //! The view of jobs that wait for room.
 
 use super::scheduler::{Ask, Scheduler};
-use crate::scenario::GangAdmission;
 use crate::view::{GangView, SHOWN};
 use crate::world::World;
 use crate::world::faults::input::amounts;
+use switchyard_scenario::GangAdmission;
 
 impl World {
     /// What the first [`SHOWN`] waiting jobs ask for, in the order in which they are served.

@@ -1,9 +1,9 @@
 //! The view of the tasks of jobs.
 
 use super::{Batch, Member};
-use crate::ids::TaskId;
 use crate::view::JobTask;
 use crate::world::World;
+use switchyard_base::ids::TaskId;
 
 impl World {
     /// Every task that a batch job has submitted, in the order of their numbers.

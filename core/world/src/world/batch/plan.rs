@@ -2,14 +2,14 @@
 //!
 //! All of it is drawn here, a copy's luck included, so that lanes of a race with other rules have the same jobs.
 
-use crate::batch::hierarchy::{Hierarchy, Queue};
-use crate::clock::{Duration, LONGEST};
-use crate::dist::Sampler;
-use crate::ids::{ClassId, NodeId};
-use crate::order::Sort as _;
-use crate::rng::Rng;
-use crate::scenario::{Batch, BatchJob, Checkpoints, Shared};
 use crate::world::setup::{Setup, Traits};
+use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::dist::Sampler;
+use switchyard_base::ids::{ClassId, NodeId};
+use switchyard_base::order::Sort as _;
+use switchyard_base::rng::Rng;
+use switchyard_policies::batch::hierarchy::{Hierarchy, Queue};
+use switchyard_scenario::{Batch, BatchJob, Checkpoints, Shared};
 
 pub(super) struct Plan {
     pub spec: Shared<Batch>,

@@ -5,11 +5,11 @@
 
 use super::books::{Claim, Given};
 use super::scheduler::{Ask, Scheduler};
-use crate::clock::Duration;
-use crate::ids::ReplicaId;
-use crate::order::Sort as _;
-use crate::trace::{AnySink, JobEvent, Site};
 use crate::world::World;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+use switchyard_base::order::Sort as _;
+use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 /// Tasks that go together, with the processor time that they lose.
 type Victims = (u128, Vec<Given>);

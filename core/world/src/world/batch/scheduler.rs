@@ -10,17 +10,17 @@
 use super::books::{Books, Claim};
 use super::plan::Stage;
 use super::{Batch, Member};
-use crate::batch::hierarchy::{Amounts, Usage};
-use crate::batch::room::{Reservation, Room};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, ReplicaId, Resources, TaskId};
-use crate::order::Sort as _;
-use crate::pending::TimerId;
 use crate::progress::Cause;
-use crate::scenario::GangAdmission;
-use crate::trace::{AnySink, JobEvent, Rule, Site};
 use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
+use switchyard_base::order::Sort as _;
+use switchyard_base::pending::TimerId;
+use switchyard_policies::batch::hierarchy::{Amounts, Usage};
+use switchyard_policies::batch::room::{Reservation, Room};
+use switchyard_scenario::GangAdmission;
+use switchyard_trace::trace::{AnySink, JobEvent, Rule, Site};
 
 /// So many of a job's first waiting tasks are searched for one whose block is on a node with room.
 const WINDOW: usize = 4_096;

@@ -1,4 +1,4 @@
-//! Speculative execution of stragglers, by LATE ([`crate::batch::speculate`]).
+//! Speculative execution of stragglers, by LATE ([`switchyard_policies::batch::speculate`]).
 //!
 //! A stage is looked at once all its tasks have nodes. Its rates are those of its tasks that run or are done. As in Hadoop's
 //! own speculator, a task is copied only if a task of median rate would end before it. A node's progress is the tasks that it
@@ -6,12 +6,12 @@
 
 use super::Member;
 use super::scheduler::Scheduler;
-use crate::batch::speculate::{Late, Running};
-use crate::ids::NodeId;
-use crate::order::Sort as _;
-use crate::trace::{AnySink, JobEvent, Site};
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
+use switchyard_base::ids::NodeId;
+use switchyard_base::order::Sort as _;
+use switchyard_policies::batch::speculate::{Late, Running};
+use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 /// The value below which this share of some numbers lies; none of them is negative.
 fn quantile(mut values: Vec<f64>, share: f64) -> f64 {

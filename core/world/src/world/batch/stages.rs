@@ -1,12 +1,12 @@
 //! The life of a job: a stage submits all its tasks, and the next begins when the ledger has each of them, or its copy, as done.
 
 use super::Member;
-use crate::clock::Time;
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::ledger::Command;
-use crate::trace::{AnySink, JobEvent, Site};
 use crate::world::{Timer, World};
 use std::sync::Arc;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 /// How far a job is.
 #[derive(Clone, Default)]

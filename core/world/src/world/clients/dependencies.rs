@@ -6,12 +6,12 @@
 //! A task that starts on another node than one it waited for first fetches that one's output from there, all outputs
 //! at once, each at the network's bandwidth.
 
-use crate::clock::Duration;
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::ledger::Ledger;
-use crate::trace::{AnySink, EventKind, RejectReason, Site};
 use crate::view::{TaskStatus, VertexProgress, VertexView};
 use crate::world::World;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_trace::trace::{AnySink, EventKind, RejectReason, Site};
 
 /// How far a task of the graph is.
 #[derive(Clone, Copy, Debug, Default)]

@@ -12,17 +12,17 @@
 //! Tasks pass a sliding window, as segments do in TCP: beyond [`WINDOW`] they wait in a backlog, in order, and are not sent.
 //! So a session never needs more replies than the ledger keeps, and an outage costs the same in each of its seconds.
 
-use crate::clock::{Duration, Time};
-use crate::consensus::{REPLICAS_MAX, REPLIES, ReplicaSet, SessionId, Stamp};
-use crate::ids::{ClassId, ReplicaId, Seq, TaskId};
 use crate::ledger::{Command, ContainerCommand};
-use crate::order::{AscendingMap, sort_by_key};
-use crate::pending::{Rank, TimerId};
-use crate::trace::{AnySink, Site};
 use crate::world::control::host::Plane;
 use crate::world::network::message::Body;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, ReplicaId, Seq, TaskId};
+use switchyard_base::order::{AscendingMap, sort_by_key};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_consensus::{REPLICAS_MAX, REPLIES, ReplicaSet, SessionId, Stamp};
+use switchyard_trace::trace::{AnySink, Site};
 
 /// How long the gateway waits for an answer.
 const PATIENCE: Duration = Duration::from_millis(400);

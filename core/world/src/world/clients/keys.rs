@@ -3,11 +3,11 @@
 //! A balancer that hashes sends tasks of one key to one node, which may then have something of it at hand. How often a
 //! key finds itself on another node than before is what such balancers are measured by.
 
-use crate::balance::Key;
-use crate::ids::{NodeId, TaskId};
 use crate::world::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_policies::balance::Key;
 
 /// What a task is about: a number for every key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

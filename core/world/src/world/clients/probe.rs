@@ -1,17 +1,17 @@
 //! The probe: a client that writes at a steady pace and never retries, so that its answers measure the control plane.
 
-use crate::clock::{Duration, Time};
-use crate::consensus::{Index, Protocol as _, Role, Stamp, Status, Term};
-use crate::ids::ReplicaId;
 use crate::ledger::Command;
-use crate::pending::Rank;
-use crate::scenario::Compare;
 use crate::stats::Mean;
-use crate::trace::{AnySink, Site};
 use crate::view::{Failover, ProbeFigures};
 use crate::world::network::message::Body;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::ReplicaId;
+use switchyard_base::pending::Rank;
+use switchyard_consensus::{Index, Protocol as _, Role, Stamp, Status, Term};
+use switchyard_scenario::Compare;
+use switchyard_trace::trace::{AnySink, Site};
 
 /// So many of the last answered writes are looked for in the log of a new leader.
 const AUDITED: usize = 1_024;

@@ -3,19 +3,19 @@
 //! Each source of the workload is a client of its own with its own random streams. A client sends a task to the
 //! gateway the moment it arrives and goes on. Clients that wait for answers are in `resilience`.
 
-use crate::clock::{Duration, Time};
-use crate::dist::ArrivalSampler;
-use crate::ids::{ClassId, ContainerId, Resources, Seq, TaskId};
 use crate::ledger::RETAINED;
-use crate::pending::Rank;
-use crate::queue::{Item, Left};
-use crate::rng::Rng;
-use crate::trace::{AnySink, EventKind, Site};
 use crate::world::clients::keys::TaskKey;
 use crate::world::network::message::Body;
 use crate::world::setup::{Setup, Traits};
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::ArrivalSampler;
+use switchyard_base::ids::{ClassId, ContainerId, Resources, Seq, TaskId};
+use switchyard_base::pending::Rank;
+use switchyard_base::rng::Rng;
+use switchyard_policies::queue::{Item, Left};
+use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// A task as its client made it, and what was measured of it since.
 #[derive(Clone, Debug)]

@@ -2,9 +2,9 @@
 //!
 //! Its own sums and the counts in [`Flow`] change together here, so that Little's law holds between them.
 
-use crate::clock::{Duration, Time};
 use crate::stats::Flow;
 use crate::world::clients::source::Task;
+use switchyard_base::clock::{Duration, Time};
 
 impl Task {
     #[inline]

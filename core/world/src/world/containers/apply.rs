@@ -1,15 +1,15 @@
 //! Effects of committed container commands: the world records each once (metrics and the event), and the
 //! serving control node does something about it (orders, its orchestrator).
 
-use crate::clock::Time;
-use crate::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
 use crate::ledger::{Command, ContainerCommand, ContainerRecord, Outcome, Standing, Told};
-use crate::trace::{AnySink, Displaced, EventKind, Site, StopReason};
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::services::Known;
 use crate::world::control::propose::Grounds;
 use crate::world::network::message::Body;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
+use switchyard_trace::trace::{AnySink, Displaced, EventKind, Site, StopReason};
 
 impl World {
     /// A change to the containers was recorded for the first time: takes note, and returns the cause of what follows.

@@ -3,14 +3,14 @@
 //! When a node was declared dead is known to every leader, as the time that stands in the taint of an unreachable node is in
 //! Kubernetes: a new leader does not begin to count anew.
 
-use crate::clock::Time;
-use crate::ids::{NodeId, ReplicaId, ServiceId};
 use crate::ledger::{Command, ContainerCommand};
-use crate::pending::Rank;
-use crate::scenario::{EvictionDelay, ServiceKind, ServiceSpec};
-use crate::trace::{AnySink, Displaced};
 use crate::world::control::propose::Grounds;
 use crate::world::{Timer, World};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{NodeId, ReplicaId, ServiceId};
+use switchyard_base::pending::Rank;
+use switchyard_scenario::{EvictionDelay, ServiceKind, ServiceSpec};
+use switchyard_trace::trace::{AnySink, Displaced};
 
 /// How long the containers of a service stay. Those of a daemon belong to their node.
 pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {

@@ -14,9 +14,7 @@ pub(in crate::world) mod pod;
 mod rollout;
 mod spot;
 
-use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
 use crate::ledger::{Command, ContainerCommand};
-use crate::trace::{AnySink, CANDIDATES, EventKind, Rule, Site, Verdict, Why};
 use crate::view::ProtectedView;
 use crate::world::World;
 use crate::world::control::propose::Grounds;
@@ -26,6 +24,8 @@ use plan::{Plan, Step};
 pub(in crate::world) use spot::Round;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
+use switchyard_trace::trace::{AnySink, CANDIDATES, EventKind, Rule, Site, Verdict, Why};
 
 /// The most rounds of decisions in one go: more than any scenario has waves, versions and nodes to see to.
 const ROUNDS: u32 = 100_000;

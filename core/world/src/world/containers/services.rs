@@ -2,17 +2,7 @@
 //!
 //! An update of a service adds its version to a list here; the ledger knows it by its number.
 
-use crate::clock::{Duration, Time};
-use crate::dist::Sampler;
-use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
-use crate::kube::{self, PodTemplate};
 use crate::ledger::{Command, ContainerCommand, ServiceRecord};
-use crate::order::Gather as _;
-use crate::scenario::{
-    CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout, STEPS, Scenario,
-    ServiceKind, ServiceSpec,
-};
-use crate::trace::AnySink;
 use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::eviction;
@@ -21,6 +11,16 @@ use crate::world::setup::milli;
 use crate::world::workers::worker::Worker;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_algorithms::kube::{self, PodTemplate};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::Sampler;
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
+use switchyard_base::order::Gather as _;
+use switchyard_scenario::{
+    CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout, STEPS, Scenario,
+    ServiceKind, ServiceSpec,
+};
+use switchyard_trace::trace::AnySink;
 
 /// The most versions of all services together that people may ask for.
 const VERSIONS: usize = 10_000;
@@ -196,8 +196,8 @@ impl Services {
     }
 
     /// The name of the stream that decides when a container fails.
-    pub fn stream(&self, service: &str, replica: u16, attempt: u32, restarts: u32) -> crate::rng::Rng {
-        crate::rng::Rng::stream(self.seed, &format!("fails/{service}/{replica}/{attempt}/{restarts}"))
+    pub fn stream(&self, service: &str, replica: u16, attempt: u32, restarts: u32) -> switchyard_base::rng::Rng {
+        switchyard_base::rng::Rng::stream(self.seed, &format!("fails/{service}/{replica}/{attempt}/{restarts}"))
     }
 }
 

@@ -4,17 +4,17 @@
 //! Why a command was proposed does not enter the log; it waits beside it by index and term, so that the event that tells
 //! of the record has its reason and its cause, whichever node led by then.
 
-use crate::clock::Duration;
-use crate::consensus::{Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term};
-use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Ledger, Outcome};
-use crate::pending::Rank;
-use crate::trace::{AnySink, Candidate, EventKind, Rule, Site, Why};
 use crate::world::control::node::{Draft, Reason, Replica};
 use crate::world::control::propose::Grounds;
 use crate::world::faults::inject::READS;
 use crate::world::{Timer, World};
 use std::sync::Arc;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::pending::Rank;
+use switchyard_consensus::{Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term};
+use switchyard_trace::trace::{AnySink, Candidate, EventKind, Rule, Site, Why};
 
 /// How long drafts wait before they are offered again to a leader that would not take them.
 const REFUSED_RETRY: Duration = Duration::from_millis(20);

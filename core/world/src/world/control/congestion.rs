@@ -4,11 +4,11 @@
 //! that wait longer than their senders' timeouts fill the log with their repetitions. Below these thresholds neither matters, and
 //! the plainer rules hold: one write after the other, an entry for each request.
 
-use crate::clock::{Duration, Time};
-use crate::consensus::Settings as _;
-use crate::ids::ReplicaId;
 use crate::ledger::Command;
 use crate::world::World;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::Settings as _;
 
 /// A leader is congested from so many entries on that it has not applied.
 const UNCOMMITTED: u64 = 1_024;

@@ -5,16 +5,16 @@
 //! Consensus-Based Storage", FAST 2018), which is in `repair`. As there, an entry's index and term are stored apart
 //! from it and stay readable. Only Raft's storage is corrupted, and of it only the entries after the snapshot.
 
-use crate::clock::Time;
-use crate::consensus::{AnyStorage, Entry, Index, Payload, Stamp, Term, raft};
-use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Ledger};
-use crate::scenario::{Checksums, Disks};
-use crate::trace::{AnySink, DiskEvent, EventKind, Site};
 use crate::view::DiskFigures;
 use crate::world::World;
 use crate::world::control::disk::Disk;
 use std::sync::Arc;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_consensus::{AnyStorage, Entry, Index, Payload, Stamp, Term, raft};
+use switchyard_scenario::{Checksums, Disks};
+use switchyard_trace::trace::{AnySink, DiskEvent, EventKind, Site};
 
 /// The most corrupted entries on one disk.
 const DAMAGED_MAX: usize = 64;

@@ -5,11 +5,11 @@
 //! of what protocols are made for ("state ... updated on stable storage before responding", paper figure 2), so a promise may be
 //! broken afterwards, and the run says which one.
 
-use crate::clock::Duration;
-use crate::consensus::{AnyStorage, Protocol as _};
 use crate::world::control::corruption::{EntryId, RaftStorage};
 use crate::world::control::host::{Process, Storage, Write};
 use std::collections::VecDeque;
+use switchyard_base::clock::Duration;
+use switchyard_consensus::{AnyStorage, Protocol as _};
 
 #[derive(Clone)]
 pub(in crate::world) struct Disk {
@@ -142,8 +142,8 @@ impl Lie {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::consensus::{AnyWrite, Entries, Entry, Index, Payload, Term, raft};
-    use crate::ids::ReplicaId;
+    use switchyard_base::ids::ReplicaId;
+    use switchyard_consensus::{AnyWrite, Entries, Entry, Index, Payload, Term, raft};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

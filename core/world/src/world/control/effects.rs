@@ -8,20 +8,20 @@
 //!
 //! The generic functions are compiled for each protocol. They are kept out of line, since a run needs only those of its own.
 
-use crate::clock::Duration;
-use crate::consensus::{
-    Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol, Reason as _, Request,
-};
-use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Ledger};
-use crate::pending::{Rank, TimerId};
-use crate::rng::Rng;
-use crate::trace::{AnySink, Site};
 use crate::world::control::host::{Message, Process};
 use crate::world::control::node::{ControlNode, Held, SetTimer};
 use crate::world::network::datagram::Content;
 use crate::world::{Timer, World};
 use std::sync::Arc;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{
+    Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol, Reason as _, Request,
+};
+use switchyard_trace::trace::{AnySink, Site};
 
 /// A protocol over the ledger.
 pub(in crate::world) trait OfLedger:

@@ -2,28 +2,28 @@
 //!
 //! The protocol is a value without clock, network, randomness or disk. `effects` gives it those.
 
-use crate::check::LogChecker;
-use crate::clock::Duration;
-use crate::consensus::{
-    AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyWrite, Boot, ControlPolicy, Entry, Index, Membership, Outbox,
-    Payload, Plan, Protocol, ReplicaSet, Role, Settings as _, Term,
-};
-use crate::ids::{RegionId, ReplicaId, Seq};
 use crate::ledger::{Command, Ledger};
-use crate::order::AscendingMap;
-use crate::rng::Rng;
-use crate::scenario::{ChangeWay, Disks, Scenario};
-use crate::trace::{AnySink, Candidate, EventKind, Site, Violation};
 use crate::view::{DiskFigures, ProtocolView};
 use crate::world::World;
 use crate::world::clients::probe::Probe;
 use crate::world::control::node::{ControlNode, Reason};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{RegionId, ReplicaId, Seq};
+use switchyard_base::order::AscendingMap;
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{
+    AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyWrite, Boot, ControlPolicy, Entry, Index, Membership, Outbox,
+    Payload, Plan, Protocol, ReplicaSet, Role, Settings as _, Term,
+};
+use switchyard_scenario::{ChangeWay, Disks, Scenario};
+use switchyard_trace::check::LogChecker;
+use switchyard_trace::trace::{AnySink, Candidate, EventKind, Site, Violation};
 
 /// A running replica of the protocol.
 pub(in crate::world) type Process = AnyReplica<Command, Arc<Ledger>>;
-pub(in crate::world) type Effect = crate::consensus::Effect<Process>;
+pub(in crate::world) type Effect = switchyard_consensus::Effect<Process>;
 pub(in crate::world) type Message = AnyMessage<Command, Arc<Ledger>>;
 pub(in crate::world) type Storage = AnyStorage<Command, Arc<Ledger>>;
 pub(in crate::world) type Write = AnyWrite<Command, Arc<Ledger>>;

@@ -7,16 +7,16 @@
 //! Everything is bounded. Into a full inbox nothing gets: a message between control nodes is lost, and one on a connection
 //! is sent again later, like any that is lost.
 
-use crate::clock::Duration;
-use crate::consensus::{Alarm, Named as _};
-use crate::ids::{ReplicaId, Seq};
-use crate::pending::{Rank, TimerId};
-use crate::trace::{AnySink, EventKind, Site};
 use crate::world::control::host::Message;
 use crate::world::control::node::Replica;
 use crate::world::control::repair::Repair;
 use crate::world::network::link::Envelope;
 use crate::world::{Timer, World};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_consensus::{Alarm, Named as _};
+use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The most messages that wait at one node to be read.
 pub(in crate::world) const INBOX: usize = 1_024;

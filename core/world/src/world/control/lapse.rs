@@ -3,14 +3,14 @@
 //! It is the same process afterwards, and no other has led. On a slow network lapses come several times a second, so a failure
 //! detector that began anew after each would never time out, and round robin would never get past the first worker.
 
-use crate::clock::{Duration, Time};
-use crate::consensus::{Protocol as _, Term};
-use crate::ids::{NodeId, ReplicaId};
 use crate::ledger::Ledger;
-use crate::trace::PolicyFamily;
 use crate::world::World;
 use crate::world::control::node::{ControlNode, Replica};
 use crate::world::scheduler::dispatch::Dispatcher;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId};
+use switchyard_consensus::{Protocol as _, Term};
+use switchyard_trace::trace::PolicyFamily;
 
 /// In a longer lapse the primary may have been cut off itself, so the silence of workers during it is no evidence.
 const LONG: Duration = Duration::SECOND;

@@ -8,12 +8,7 @@
 //!
 //! A primary that only lacked its lease for a while is no new leader: see `lapse`.
 
-use crate::consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Status, Term};
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::ledger::{Command, ContainerCommand};
-use crate::order::sort_by_key;
-use crate::rng::Rng;
-use crate::trace::{AnySink, Displaced, EventKind, PolicyFamily, RequeueReason, Site};
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::lapse::Lapse;
@@ -22,6 +17,11 @@ use crate::world::network::message::Body;
 use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::scheduler::policies::Choice;
 use crate::world::scheduler::route::Streams;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::order::sort_by_key;
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Status, Term};
+use switchyard_trace::trace::{AnySink, Displaced, EventKind, PolicyFamily, RequeueReason, Site};
 
 impl World {
     /// A dispatcher with nothing in it, under the policies that a node's ledger has in force.

@@ -1,14 +1,14 @@
 //! Membership changes of a replicated control plane: step by step through inputs to the leader, or by a simulated
 //! operator who sees a whole change through, across leader changes.
 
-use crate::clock::Duration;
-use crate::consensus::{CONTROL_NODES, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId};
-use crate::ids::ReplicaId;
-use crate::pending::Rank;
-use crate::scenario::{ChangeWay, Input};
-use crate::trace::{AnySink, EventKind, Site};
 use crate::world::control::node::Replica;
 use crate::world::{Timer, World};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+use switchyard_base::pending::Rank;
+use switchyard_consensus::{CONTROL_NODES, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId};
+use switchyard_scenario::{ChangeWay, Input};
+use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// How often the operator looks how far a change of members has come, and asks for the next step.
 const OPERATOR: Duration = Duration::from_millis(100);

@@ -4,14 +4,7 @@
 //! A disk makes writes durable after a while. Until then everything that the protocol wanted done after a write is
 //! held back, in order, and a crash forgets it together with the write: what was never durable, no other node has seen.
 
-use crate::clock::{Duration, Time};
-use crate::consensus::{AnyTimer, Index, Outbox, Protocol as _, Request, RequestId, Role, Term};
-use crate::ids::{RegionId, Seq};
 use crate::ledger::{Command, Ledger};
-use crate::order::AscendingMap;
-use crate::pending::TimerId;
-use crate::rng::Rng;
-use crate::trace::Candidate;
 use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::Mail;
@@ -20,6 +13,13 @@ use crate::world::control::repair::Repairing;
 use crate::world::scheduler::dispatch::Dispatcher;
 use std::collections::VecDeque;
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{RegionId, Seq};
+use switchyard_base::order::AscendingMap;
+use switchyard_base::pending::TimerId;
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{AnyTimer, Index, Outbox, Protocol as _, Request, RequestId, Role, Term};
+use switchyard_trace::trace::Candidate;
 
 #[derive(Clone)]
 pub(in crate::world) struct ControlNode {

@@ -5,19 +5,19 @@
 //! takes note of (`note_…`: figures and the event), once however many copies there are; and what the serving control
 //! node does about it (`follow_…`: its dispatcher, orders, answers).
 
-use crate::clock::{Duration, Time};
-use crate::consensus::{Admission, Index, Stamp, Term};
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::stats::Sample;
-use crate::trace::{
-    AnySink, DiskEvent, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation, Why,
-};
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::control::node::ControlNode;
 use crate::world::network::message::{Body, Stopped};
 use crate::world::scheduler::dispatch::Dispatcher;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_consensus::{Admission, Index, Stamp, Term};
+use switchyard_trace::trace::{
+    AnySink, DiskEvent, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation, Why,
+};
 
 /// What was known of a command when it was proposed, and matters once it is recorded.
 #[derive(Clone, Copy, Debug, Default)]

@@ -10,16 +10,16 @@
 //!
 //! Nodes under repair answer from their intact entries, so a cluster recovers in which every log is damaged somewhere else.
 
-use crate::consensus::{Entry, Protocol as _, Role, Settings as _, Term, raft};
-use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Ledger};
-use crate::pending::{Rank, TimerId};
-use crate::trace::{AnySink, DiskEvent, RepairMessage, Site};
 use crate::world::control::corruption::{EntryId, RaftStorage, covered, overwrite};
 use crate::world::control::node::Replica;
 use crate::world::network::datagram::Content;
 use crate::world::{Timer, World};
 use std::sync::Arc;
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_consensus::{Entry, Protocol as _, Role, Settings as _, Term, raft};
+use switchyard_trace::trace::{AnySink, DiskEvent, RepairMessage, Site};
 
 /// A repair that is going on.
 #[derive(Clone, Copy)]

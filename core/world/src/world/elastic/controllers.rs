@@ -1,11 +1,11 @@
 //! The current state of the autoscalers. An autoscaler is identified by its index in the scenario.
 
 use super::horizontal::Scaler;
-use crate::clock::Time;
-use crate::ids::{ContainerId, NodeId};
-use crate::trace::Retirement;
 use crate::view::ScalingTurn;
 use crate::world::World;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ContainerId, NodeId};
+use switchyard_trace::trace::Retirement;
 
 impl World {
     /// The last turn of a horizontal autoscaler; `None` before its first.

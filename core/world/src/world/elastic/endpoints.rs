@@ -4,9 +4,6 @@
 //! and the first entry of a node has that node's name: `w1`, then `w1#2`.
 
 use super::{Elastic, state};
-use crate::balance::NodeState;
-use crate::clock::Time;
-use crate::ids::{ClassId, ContainerId, NodeId, ReplicaId, Resources, ServiceId, TaskId};
 use crate::stats::Gauge;
 use crate::world::World;
 use crate::world::scheduler::nodes::combine;
@@ -14,6 +11,9 @@ use crate::world::scheduler::route::Host;
 use crate::world::setup::{Setup, milli};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Resources, ServiceId, TaskId};
+use switchyard_policies::balance::NodeState;
 
 #[derive(Clone)]
 pub(in crate::world) struct Endpoints {

@@ -3,11 +3,11 @@
 use super::horizontal::Scaler;
 use super::state;
 use super::store::Store;
-use crate::clock::{Duration, Time};
-use crate::ids::NodeId;
-use crate::scenario::Shared;
 use crate::view::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice, Trend};
 use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::NodeId;
+use switchyard_scenario::Shared;
 
 /// How many samples a whole run has, unless they would be further apart than [`WIDEST`].
 const SAMPLES: u64 = 120;

@@ -1,4 +1,4 @@
-//! The horizontal autoscaler in a run: at each look the meters become a recommendation by the rules of [`crate::kube::hpa`].
+//! The horizontal autoscaler in a run: at each look the meters become a recommendation by the rules of [`switchyard_algorithms::kube::hpa`].
 //!
 //! A container that became ready since the last look has no metrics yet. A forecast and a schedule can only raise the
 //! recommendation, which then passes windows, policies and bounds. As upstream, a service that was scaled to no containers is
@@ -6,21 +6,23 @@
 
 use super::endpoints::Endpoints;
 use super::state;
-use crate::clock::{Duration, Time};
-use crate::interpreter::Datum;
-use crate::kube::hpa::{self, Autoscaler, Behavior, Measured, Policy, PolicyKind, Select, Step, Tolerance, Usage};
 use crate::ledger::{Command, ContainerCommand};
-use crate::rng::Rng;
-use crate::scale::forecast::Forecast;
-use crate::scale::vertical::History;
-use crate::scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
-use crate::script::Role;
-use crate::script::autoscaler::{Metrics, Recommender};
-use crate::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
 use crate::view::{AutoscalerView, ScalingTurn};
 use crate::world::setup::milli;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
+use switchyard_algorithms::kube::hpa::{
+    self, Autoscaler, Behavior, Measured, Policy, PolicyKind, Select, Step, Tolerance, Usage,
+};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::interpreter::Datum;
+use switchyard_base::rng::Rng;
+use switchyard_policies::scale::forecast::Forecast;
+use switchyard_policies::scale::vertical::History;
+use switchyard_policies::script::Role;
+use switchyard_policies::script::autoscaler::{Metrics, Recommender};
+use switchyard_scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
+use switchyard_trace::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
 
 /// The most loads that are kept; then every other one is left out.
 const LOADS: usize = 128;

@@ -7,15 +7,15 @@
 
 use super::state;
 use super::store::Store;
-use crate::clock::Duration;
-use crate::ids::{NodeId, ReplicaId, Seq, Speed};
 use crate::ledger::{Command, ContainerCommand, ShardMap};
-use crate::pending::TimerId;
-use crate::scenario::DATA_NODES;
-use crate::trace::{Adjustment, AnySink, Site};
 use crate::world::control::propose::Grounds;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, Speed};
+use switchyard_base::pending::TimerId;
+use switchyard_scenario::DATA_NODES;
+use switchyard_trace::trace::{Adjustment, AnySink, Site};
 
 /// The time between two rounds of the controller.
 const ROUND: Duration = Duration::from_secs(1);

@@ -6,21 +6,21 @@
 //! later look.
 
 use super::state;
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, ReplicaId, Resources, Seq, ServiceId, TaskId};
-use crate::kube;
-use crate::queue::Item;
-use crate::rng::Rng;
-use crate::scale::expander::{Offer, Packing, Size};
-use crate::scale::unneeded::Unneeded;
-use crate::scenario::{Input, NODES, NodeSpec, Pool};
-use crate::trace::{Adjustment, AnySink, Retirement};
 use crate::view::PoolFigures;
 use crate::world::containers::orchestrate::pod;
 use crate::world::containers::services::ServiceSetup;
 use crate::world::scheduler::dispatch::capacity;
 use crate::world::workers::worker::Marks;
 use crate::world::{Timer, World};
+use switchyard_algorithms::kube;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, ServiceId, TaskId};
+use switchyard_base::rng::Rng;
+use switchyard_policies::queue::Item;
+use switchyard_policies::scale::expander::{Offer, Packing, Size};
+use switchyard_policies::scale::unneeded::Unneeded;
+use switchyard_scenario::{Input, NODES, NodeSpec, Pool};
+use switchyard_trace::trace::{Adjustment, AnySink, Retirement};
 
 #[derive(Clone)]
 pub(super) struct Pools {

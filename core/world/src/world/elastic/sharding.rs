@@ -1,9 +1,9 @@
 //! The shards at one moment, for pictures. A view has only their figures, as there may be very many.
 
 use super::store::Store;
-use crate::ids::{NodeId, Seq};
-use crate::partition::Layout;
 use crate::world::World;
+use switchyard_base::ids::{NodeId, Seq};
+use switchyard_policies::partition::Layout;
 
 /// Where shards are to be, where they are, and which are being copied.
 #[derive(Clone, Copy)]

@@ -1,20 +1,20 @@
 //! Scale-down of node pools: a node is drained, and removed once it is empty.
 //!
-//! [`crate::scale::unneeded`] says when; the scheduler itself says whether the containers fit elsewhere. A node stays while a
+//! [`switchyard_policies::scale::unneeded`] says when; the scheduler itself says whether the containers fit elsewhere. A node stays while a
 //! disruption budget allows no eviction from it. Tasks are not moved: they end where they are. Consolidation follows
 //! Karpenter: a node whose containers fit elsewhere goes however full it is, and otherwise one or several are replaced by a
 //! single node that costs less, which joins before they are drained.
 
 use super::pools::{Member, Pending, price};
 use super::state;
-use crate::clock::Duration;
-use crate::ids::{NodeId, ReplicaId, Seq, ServiceId};
 use crate::ledger::{Command, ContainerCommand, ContainerRecord};
-use crate::order::sort_by_key;
-use crate::scale::unneeded::{self, Rule};
-use crate::scenario::{Input, NodeScaling};
-use crate::trace::{Adjustment, AnySink, Retirement};
 use crate::world::World;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, ServiceId};
+use switchyard_base::order::sort_by_key;
+use switchyard_policies::scale::unneeded::{self, Rule};
+use switchyard_scenario::{Input, NodeScaling};
+use switchyard_trace::trace::{Adjustment, AnySink, Retirement};
 
 /// A drain that leaves containers or shards for so long is given up.
 const PATIENCE: Duration = Duration::from_secs(600);

@@ -6,14 +6,14 @@
 
 use super::migration::Transfers;
 use super::state;
-use crate::clock::Time;
-use crate::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
-use crate::partition::{Layout, shard_of};
-use crate::scenario::{Data, Scenario, Shared};
-use crate::trace::{Adjustment, AnySink};
 use crate::view::DataFigures;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
+use switchyard_policies::partition::{Layout, shard_of};
+use switchyard_scenario::{Data, Scenario, Shared};
+use switchyard_trace::trace::{Adjustment, AnySink};
 
 /// A set of shards.
 #[derive(Clone, Default)]

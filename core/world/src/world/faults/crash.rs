@@ -1,13 +1,13 @@
 //! Faults of the control plane and the network: crashes, pauses, partitions and forced timeouts.
 
-use crate::clock::Duration;
-use crate::consensus::{Request, RequestId};
-use crate::ids::{ReplicaId, Seq};
-use crate::pending::TimerId;
-use crate::scenario::{FOLLOWER, Input, LEADER, OTHERS, Slow, Way};
-use crate::trace::{AnySink, EventKind, Site};
 use crate::world::World;
 use crate::world::control::node::Replica;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::pending::TimerId;
+use switchyard_consensus::{Request, RequestId};
+use switchyard_scenario::{FOLLOWER, Input, LEADER, OTHERS, Slow, Way};
+use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
     /// Whether an input is about the control plane or the network, and then whether it would be taken.

@@ -1,17 +1,17 @@
 //! Fine-grained fault injection: messages in flight, singly or by link; timers, clocks, disks and reads of a replicated
 //! control plane.
 
-use crate::clock::{Duration, Time};
-use crate::consensus::{Alarm, Named as _, Reads, Request, RequestId, Settings as _};
-use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Ledger};
-use crate::pending::Rank;
-use crate::scenario::{Impair, Input, ReadWay};
-use crate::trace::{AnySink, EventKind, Site};
 use crate::world::control::node::Replica;
 use crate::world::network::link::Impaired;
 use crate::world::{Timer, World};
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::pending::Rank;
+use switchyard_consensus::{Alarm, Named as _, Reads, Request, RequestId, Settings as _};
+use switchyard_scenario::{Impair, Input, ReadWay};
+use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The number of the first read; drafts have smaller ones.
 pub(in crate::world) const READS: u64 = 1 << 48;

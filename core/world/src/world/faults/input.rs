@@ -1,11 +1,6 @@
 //! Inputs: validates and applies the actions of a user or a script.
 
-use crate::clock::Duration;
-use crate::consensus::Settings as _;
-use crate::ids::{ClassId, NodeId, ReplicaId, Resources, Seq, Speed};
 use crate::ledger::Command;
-use crate::scenario::{Input, NodeSpec, Slow, Submit};
-use crate::trace::{AnySink, EventKind, Site};
 use crate::world::World;
 use crate::world::network::message::Body;
 use crate::world::scheduler::policies::Choice;
@@ -13,6 +8,11 @@ use crate::world::workers::reports::Post;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 use std::sync::Arc;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Resources, Seq, Speed};
+use switchyard_consensus::Settings as _;
+use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
+use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The most workers that a world holds.
 pub const NODES_MAX: usize = 10_000;

@@ -1,7 +1,7 @@
 //! Label selectors in inputs: the input applies to each matching worker, in the order in which they joined.
 
-use crate::scenario::{Input, Label};
 use crate::world::World;
+use switchyard_scenario::{Input, Label};
 
 impl World {
     /// True when it names workers by a label. The name of a worker never is one.

@@ -1,8 +1,8 @@
 //! The steps of the scenario's script that could not be taken at their time, such as the restart of a node that is up.
 
-use crate::scenario::Note;
-use crate::trace::AnySink;
 use crate::world::World;
+use switchyard_scenario::Note;
+use switchyard_trace::trace::AnySink;
 
 /// Later ones get no note.
 const NOTES_MAX: usize = 20;

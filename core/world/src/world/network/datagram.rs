@@ -7,12 +7,6 @@
 //! A protocol that asks for ordered links gets connections instead: nothing overtakes or comes twice, and what is lost at random
 //! arrives [`RESEND`] later. A cut or a crash still loses messages, as a connection that breaks does.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{ReplicaId, Seq};
-use crate::pending::{Lane, Rank};
-use crate::rng::Rng;
-use crate::scenario::Input;
-use crate::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
 use crate::world::control::host::Message;
 use crate::world::control::inbox::Mail;
 use crate::world::control::repair::Repair;
@@ -20,6 +14,12 @@ use crate::world::network::link::{InFlight, WAY};
 use crate::world::network::slots::{Slots, Vacancy};
 use crate::world::network::ways::Ends;
 use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ReplicaId, Seq};
+use switchyard_base::pending::{Lane, Rank};
+use switchyard_base::rng::Rng;
+use switchyard_scenario::Input;
+use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
 
 /// How much later a lost message arrives on an ordered link.
 const RESEND: Duration = Duration::from_millis(40);

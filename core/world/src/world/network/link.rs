@@ -3,15 +3,15 @@
 //! Between two sites messages keep their order, as on a connection. How they travel is told in `stream`; control nodes tell
 //! each other datagrams, which `datagram` has.
 
-use crate::clock::{Duration, Time};
-use crate::dist::Sampler;
-use crate::ids::Seq;
-use crate::rng::Rng;
-use crate::scenario;
-use crate::trace::{DropReason, Site};
 use crate::world::network::message::Body;
 use crate::world::network::slots::{Slots, Vacancy};
 use crate::world::network::ways::{Ends, Ways};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::Sampler;
+use switchyard_base::ids::Seq;
+use switchyard_base::rng::Rng;
+use switchyard_scenario as scenario;
+use switchyard_trace::trace::{DropReason, Site};
 
 /// How long a message takes between several control nodes and all other sites, when the scenario does not say.
 pub const LATENCY: Duration = Duration::from_millis(1);

@@ -1,11 +1,11 @@
 //! The messages between clients, gateway, control plane and workers.
 
-use crate::clock::{Duration, Time};
-use crate::consensus::{SessionId, Stamp};
-use crate::ids::{ContainerId, ReplicaId, ServiceId, TaskId};
 use crate::ledger::{Command, Told};
-use crate::queue::Item;
-use crate::trace::{MessageKind, ResilienceMessage};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ContainerId, ReplicaId, ServiceId, TaskId};
+use switchyard_consensus::{SessionId, Stamp};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{MessageKind, ResilienceMessage};
 
 /// What a message says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

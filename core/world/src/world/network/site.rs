@@ -1,9 +1,9 @@
 //! Sites: lookup by name, and the peers of each.
 
-use crate::ids::{ClassId, NodeId, ReplicaId};
-use crate::scenario::{ALL, CLIENT, CONTROL, GATEWAY};
-use crate::trace::Site;
 use crate::world::World;
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
+use switchyard_scenario::{ALL, CLIENT, CONTROL, GATEWAY};
+use switchyard_trace::trace::Site;
 
 impl World {
     /// The control node, worker, client or gateway with this name.

@@ -8,16 +8,16 @@
 //! heartbeat arrives twice. A person may take any message out, hold it or let it arrive: one that is taken out counts as
 //! lost, and others overtake it, as they do one that is held.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
-use crate::pending::{Lane, Rank};
-use crate::scenario::Input;
-use crate::trace::{AnySink, DropReason, EventKind, Site};
 use crate::world::clients::gateway::WINDOW;
 use crate::world::network::link::{Envelope, InFlight, Link, WAY};
 use crate::world::network::message::Body;
 use crate::world::network::ways::Ends;
 use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
+use switchyard_base::pending::{Lane, Rank};
+use switchyard_scenario::Input;
+use switchyard_trace::trace::{AnySink, DropReason, EventKind, Site};
 
 /// How long a sender waits before it sends a lost message again.
 pub const RETRY: Duration = Duration::from_millis(200);

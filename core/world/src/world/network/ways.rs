@@ -2,8 +2,8 @@
 //!
 //! It has open addressing and never removes a key. The library's table is 4 times the code, which a page has to fetch.
 
-use crate::ids::{ClassId, NodeId, ReplicaId};
-use crate::trace::Site;
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
+use switchyard_trace::trace::Site;
 
 /// No pair of sites has this key.
 const VACANT: u64 = u64::MAX;

@@ -1,12 +1,12 @@
 //! Liveness of the control plane: whether it can commit, and which fault or setting prevents it.
 
-use crate::clock::Duration;
-use crate::consensus::{Protocol as _, ReplicaSet, Settings as _, quorum};
-use crate::ids::ReplicaId;
 use crate::progress::Cause;
-use crate::trace::Site;
 use crate::world::World;
 use crate::world::control::node::Replica;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{Protocol as _, ReplicaSet, Settings as _, quorum};
+use switchyard_trace::trace::Site;
 
 /// From this share of lost messages on, several heartbeats in a row are lost often enough to depose leaders.
 const LOSSY: f64 = 0.1;

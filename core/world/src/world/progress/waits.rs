@@ -1,12 +1,12 @@
 //! Liveness of one unfinished task: what it waits for.
 
 use super::SLACK;
-use crate::clock::Time;
-use crate::ids::{ClassId, NodeId, Resources, TaskId};
 use crate::progress::Cause;
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::clients::source::Task;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId};
 
 pub(super) enum Wait {
     /// It runs, is on its way, or waits for tasks that run.

@@ -3,14 +3,14 @@
 use super::inputs::Action;
 use super::tally::Counters;
 use super::{Timer, state};
-use crate::clock::{Duration, Time};
-use crate::ids::NodeId;
-use crate::scenario::{AlarmMetric, AlarmRule};
-use crate::trace::{AnySink, Incident, Site};
 use crate::view::AlarmView;
 use crate::world::World;
 use std::collections::VecDeque;
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::NodeId;
+use switchyard_scenario::{AlarmMetric, AlarmRule};
+use switchyard_trace::trace::{AnySink, Incident, Site};
 
 const LOOKS: usize = 60;
 

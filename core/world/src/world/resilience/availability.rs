@@ -2,10 +2,10 @@
 
 use super::redundancy::Units;
 use super::tally::ratio;
-use crate::clock::Duration;
-use crate::standby::markov::{Chain, YEAR_MINUTES};
 use crate::view::{AvailabilityFigures, SpareOption};
 use crate::world::World;
+use switchyard_base::clock::Duration;
+use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
 impl Units {
     /// The expected share of time that the service is down with so many spares. The chain is exact. Takeovers and domains are
@@ -25,8 +25,9 @@ impl Units {
         let (units, needed) = (spec.needed + spares, f64::from(spec.needed));
         let mut up = (1.0 - chain(spares).more_down_than(spares)) * libm::exp(-needed * failure * takeover);
         for domain in &self.domains {
-            let copies =
-                |node: &crate::ids::NodeId| units.saturating_sub(node.0.into()).div_ceil(self.all.len() as u32);
+            let copies = |node: &switchyard_base::ids::NodeId| {
+                units.saturating_sub(node.0.into()).div_ceil(self.all.len() as u32)
+            };
             let within: u32 = domain.units.iter().map(copies).sum();
             let stops = spares.checked_sub(within).map_or(1.0, |left| chain(left).more_down_than(left));
             let hits_serving = (f64::from(within) * needed / f64::from(units)).min(1.0);

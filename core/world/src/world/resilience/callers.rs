@@ -5,21 +5,21 @@
 
 use super::requests::Order;
 use super::{Resilience, Timer, state};
-use crate::clock::{Duration, Time};
-use crate::dist::{KeySampler, Sampler};
-use crate::guard::{Call, Gate, Permit};
-use crate::ids::{ClassId, NodeId, RequestId, Seq, TaskId};
-use crate::retry::{RetryPolicy, Schedule};
-use crate::rng::Rng;
-use crate::scenario::Scenario;
-use crate::script::retry::Delays;
-use crate::trace::{AnySink, Incident, Site};
 use crate::view::{ClientView, LayerFigures};
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::setup::Traits;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::{KeySampler, Sampler};
+use switchyard_base::ids::{ClassId, NodeId, RequestId, Seq, TaskId};
+use switchyard_base::rng::Rng;
+use switchyard_policies::guard::{Call, Gate, Permit};
+use switchyard_policies::retry::{RetryPolicy, Schedule};
+use switchyard_policies::script::retry::Delays;
+use switchyard_scenario::Scenario;
+use switchyard_trace::trace::{AnySink, Incident, Site};
 
 /// The least that a client of a closed loop thinks after a failure: a refusal takes no time, and the loop would stop the clock.
 const AFTER_FAILURE: Duration = Duration::from_millis(1);

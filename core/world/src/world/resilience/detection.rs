@@ -3,16 +3,16 @@
 use super::peers::Datagrams;
 use super::tally::ratio;
 use super::{Timer, state};
-use crate::clock::{Duration, SECOND, Time};
-use crate::detect::{Detector, Method, Monitor};
-use crate::ids::{NodeId, ReplicaId};
-use crate::pending::TimerId;
-use crate::rng::Rng;
 use crate::stats::{Gatherer, Mean};
-use crate::trace::AnySink;
 use crate::view::DetectorFigures;
 use crate::world::World;
 use std::collections::{BTreeMap, VecDeque};
+use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::ids::{NodeId, ReplicaId};
+use switchyard_base::pending::TimerId;
+use switchyard_base::rng::Rng;
+use switchyard_policies::detect::{Detector, Method, Monitor};
+use switchyard_trace::trace::AnySink;
 
 /// How many workers have a line of suspicion.
 const DRAWN: usize = 12;

@@ -5,20 +5,20 @@
 
 use super::inputs::Action;
 use super::{Timer, state};
-use crate::balance::BalancePolicy;
-use crate::clock::{Duration, Time};
-use crate::failure::Failure;
-use crate::heal::{Context, Healer, Remedy, Signal};
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
-use crate::pending::TimerId;
-use crate::rng::Rng;
-use crate::scenario::{HOSTNAME, Input, NodeSpec};
-use crate::trace::{AnySink, Incident, Site};
 use crate::view::HealingFigures;
 use crate::world::World;
 use crate::world::faults::input::amounts;
 use crate::world::scheduler::policies::Choice;
 use crate::world::scheduler::route::Balancers;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::pending::TimerId;
+use switchyard_base::rng::Rng;
+use switchyard_policies::balance::BalancePolicy;
+use switchyard_policies::heal::{Context, Healer, Remedy, Signal};
+use switchyard_scenario::{HOSTNAME, Input, NodeSpec};
+use switchyard_trace::trace::{AnySink, Incident, Site};
 
 #[derive(Clone, Default)]
 pub(super) struct Healing {

@@ -1,13 +1,13 @@
 //! Inputs about resilience, and actions that the run sets off by itself. A new policy is in force at once, without the ledger.
 
 use super::{Timer, state};
-use crate::clock::Duration;
-use crate::failure::Failure;
-use crate::heal::{Remedy, Signal};
-use crate::ids::{NodeId, Seq};
-use crate::scenario::{Input, Setting, Spell};
-use crate::trace::{AnySink, Incident, Part, Site};
 use crate::world::World;
+use switchyard_base::clock::Duration;
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{NodeId, Seq};
+use switchyard_policies::heal::{Remedy, Signal};
+use switchyard_scenario::{Input, Setting, Spell};
+use switchyard_trace::trace::{AnySink, Incident, Part, Site};
 
 /// What happens later without being part of the script.
 #[derive(Clone)]

@@ -4,13 +4,13 @@ use super::Resilience;
 use super::callers::Group;
 use super::detection::Silence;
 use super::requests::Stage;
-use crate::admit::Arrival;
-use crate::clock::{Duration, Time};
-use crate::detect::{Method, OBSERVER, Opinion};
-use crate::guard::{Call, Circuit};
-use crate::ids::{ClassId, NodeId, TaskId};
-use crate::retry::Schedule;
 use crate::world::World;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, NodeId, TaskId};
+use switchyard_policies::admit::Arrival;
+use switchyard_policies::detect::{Method, OBSERVER, Opinion};
+use switchyard_policies::guard::{Call, Circuit};
+use switchyard_policies::retry::Schedule;
 
 /// The clients of one source at one moment.
 #[derive(Clone, Copy)]

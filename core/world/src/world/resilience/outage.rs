@@ -7,14 +7,14 @@
 
 use super::requests::{Request, Stage};
 use super::{Resilience, state};
-use crate::balance::NodeState;
-use crate::clock::{Duration, SECOND, Time};
-use crate::ids::{RequestId, TaskId};
-use crate::trace::Site;
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
+use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::ids::{RequestId, TaskId};
+use switchyard_policies::balance::NodeState;
+use switchyard_trace::trace::Site;
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Outages {

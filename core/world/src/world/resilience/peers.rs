@@ -4,15 +4,15 @@
 //! sits at the leader, and its table outlives a change of leader.
 
 use super::{Timer, state};
-use crate::clock::Duration;
-use crate::detect::{Context, Kind, Membership, Message, Method, OBSERVER, PEERS_MAX};
-use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::ledger::Command;
-use crate::rng::Rng;
-use crate::trace::{AnySink, DropReason, EventKind, Incident, MessageKind, ResilienceMessage, Site};
 use crate::world::World;
 use crate::world::control::propose::Grounds;
 use std::collections::BTreeMap;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq};
+use switchyard_base::rng::Rng;
+use switchyard_policies::detect::{Context, Kind, Membership, Message, Method, OBSERVER, PEERS_MAX};
+use switchyard_trace::trace::{AnySink, DropReason, EventKind, Incident, MessageKind, ResilienceMessage, Site};
 
 /// Datagrams on their way, by their numbers.
 #[derive(Clone)]

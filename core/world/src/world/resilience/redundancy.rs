@@ -4,16 +4,16 @@
 //! all kinds of standby meet the same ticks. A worker that is crashed or frozen by an input counts as down, and gets no crew.
 
 use super::{Timer, state};
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, Seq};
-use crate::pending::TimerId;
-use crate::rng::Rng;
-use crate::scenario::{Input, REGION, Redundancy};
-use crate::standby::Spare;
-use crate::trace::{AnySink, Incident, Site};
 use crate::view::AvailabilityFigures;
 use crate::world::World;
 use std::collections::{BTreeMap, VecDeque};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, Seq};
+use switchyard_base::pending::TimerId;
+use switchyard_base::rng::Rng;
+use switchyard_policies::standby::Spare;
+use switchyard_scenario::{Input, REGION, Redundancy};
+use switchyard_trace::trace::{AnySink, Incident, Site};
 
 /// The labels that name a worker's zone.
 const ZONE: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];

@@ -5,17 +5,17 @@
 
 use super::callers::{Draw, Who};
 use super::{Resilience, Timer, state};
-use crate::clock::{Duration, Time};
-use crate::failure::Failure;
-use crate::guard::{Call, Ended, Permit};
-use crate::ids::{ClassId, RequestId, Seq, TaskId};
-use crate::pending::TimerId;
-use crate::retry::Turn;
-use crate::rng::Rng;
-use crate::trace::{AnySink, Incident, Site};
 use crate::world::World;
 use crate::world::network::message::Body;
 use crate::world::setup::Traits;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
+use switchyard_base::pending::TimerId;
+use switchyard_base::rng::Rng;
+use switchyard_policies::guard::{Call, Ended, Permit};
+use switchyard_policies::retry::Turn;
+use switchyard_trace::trace::{AnySink, Incident, Site};
 
 /// What a client asks for.
 #[derive(Clone, Copy)]

@@ -8,13 +8,6 @@ use super::callers::Draw;
 use super::requests::{Attempt, Stage};
 use super::tally::Line;
 use super::{Timer, state};
-use crate::admit::{Admitter, Arrival, Head};
-use crate::clock::Duration;
-use crate::failure::Failure;
-use crate::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
-use crate::queue::Item;
-use crate::scenario::Input;
-use crate::trace::{AnySink, Incident, RejectReason, Rule, Site};
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::elastic::Read;
@@ -22,6 +15,13 @@ use crate::world::network::message::{Body, Stopped};
 use crate::world::scheduler::route::{Host, Route};
 use crate::world::workers::server::ServerId;
 use std::sync::Arc;
+use switchyard_base::clock::Duration;
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
+use switchyard_policies::admit::{Admitter, Arrival, Head};
+use switchyard_policies::queue::Item;
+use switchyard_scenario::Input;
+use switchyard_trace::trace::{AnySink, Incident, RejectReason, Rule, Site};
 
 /// Admission rules with their places in the table.
 pub(super) type Rules = Vec<(u8, Box<dyn Admitter>)>;

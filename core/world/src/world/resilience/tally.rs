@@ -4,11 +4,11 @@ use super::Resilience;
 use super::callers::{Caller, Group, Who};
 use super::outage::Outages;
 use super::requests::Order;
-use crate::clock::{Duration, SECOND, Time};
-use crate::failure::Failure;
-use crate::ids::Seq;
 use crate::stats::{ClassStats, Gatherer, Sample};
 use crate::view::{ClientFigures, ClientView, FailureCount, LayerFigures, SHOWN};
+use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::failure::Failure;
+use switchyard_base::ids::Seq;
 
 /// The lines of [`ClientFigures::trend`].
 pub(super) enum Line {

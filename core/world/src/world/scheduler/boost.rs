@@ -3,11 +3,11 @@
 //!
 //! A boost is only waited for while there is a task that it would touch.
 
-use crate::ids::{ReplicaId, TaskId};
-use crate::pending::{Rank, TimerId};
-use crate::trace::{AnySink, EventKind, Site};
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
+use switchyard_base::ids::{ReplicaId, TaskId};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
     /// A task came to a server: the next boost of its queue will touch it.

@@ -3,17 +3,17 @@
 //! A node that is silent for too long is declared dead: that is recorded, and its work is requeued. When it is heard from
 //! again, that is recorded too, and its stale attempts are recalled.
 
-use crate::balance::NodeState;
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::ledger::{Command, NodeRecord};
-use crate::pending::{Rank, TimerId};
-use crate::trace::{AnySink, Displaced, RequeueReason, Site};
 use crate::world::control::propose::Grounds;
 use crate::world::scheduler::dispatch::{Dispatcher, Member};
 use crate::world::scheduler::nodes::combine;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Seq};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_policies::balance::NodeState;
+use switchyard_trace::trace::{AnySink, Displaced, RequeueReason, Site};
 
 impl Dispatcher {
     /// Adds a node to the table.

@@ -4,21 +4,7 @@
 //! tasks in one central queue and gives the next one out when a node has room for it; a preemptive discipline may
 //! recall running tasks to make room. What it believes about a node comes from the ledger and from heartbeats only.
 
-use crate::balance::{BalancePolicy, Context, NodeState};
-use crate::clock::{Duration, Time};
-use crate::detect::Monitor;
-use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq, TaskId};
 use crate::ledger::{Command, Outcome};
-use crate::order::sort_by_key;
-use crate::pending::TimerId;
-use crate::place::{Outline, PlacePolicy, Placer};
-use crate::predict::Predictor;
-use crate::queue::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline, QueuePolicy};
-use crate::rng::Rng;
-use crate::scenario::{Binding, Policies};
-use crate::trace::{
-    AnySink, CANDIDATES, Candidate, EventKind, RejectReason, RequeueReason, Rule, Site, Verdict, Who, Why,
-};
 use crate::world::World;
 use crate::world::containers::orchestrate::Orchestrator;
 use crate::world::control::propose::Grounds;
@@ -29,6 +15,20 @@ use crate::world::scheduler::policies::build_queue;
 use crate::world::scheduler::route::{Balancers, Route, Routed, Streams};
 use crate::world::setup::milli;
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq, TaskId};
+use switchyard_base::order::sort_by_key;
+use switchyard_base::pending::TimerId;
+use switchyard_base::rng::Rng;
+use switchyard_policies::balance::{BalancePolicy, Context, NodeState};
+use switchyard_policies::detect::Monitor;
+use switchyard_policies::place::{Outline, PlacePolicy, Placer};
+use switchyard_policies::predict::Predictor;
+use switchyard_policies::queue::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline, QueuePolicy};
+use switchyard_scenario::{Binding, Policies};
+use switchyard_trace::trace::{
+    AnySink, CANDIDATES, Candidate, EventKind, RejectReason, RequeueReason, Rule, Site, Verdict, Who, Why,
+};
 
 pub(in crate::world) struct Dispatcher {
     pub late: bool,
@@ -426,7 +426,7 @@ impl World {
         let is_canary = canary.is_some();
         let (balancer, place) = canary.unwrap_or((balancer, self.regime.policies.balance.index()));
         let balancer = balancer.of(set);
-        if place == crate::script::INDEX {
+        if place == switchyard_policies::script::INDEX {
             balancer.show(item);
         }
         let picked = nodes.show(|nodes, changed| match (&route, changed.filter(|_| !is_canary)) {
@@ -690,7 +690,7 @@ fn new_placer(policy: &PlacePolicy, outline: Option<Outline>) -> Box<dyn Placer>
 }
 
 /// A node's resources in the world's units.
-pub(in crate::world) fn capacity(spec: &crate::scenario::NodeSpec) -> Resources {
+pub(in crate::world) fn capacity(spec: &switchyard_scenario::NodeSpec) -> Resources {
     Resources { cpu: milli(spec.cpu), memory: milli(spec.memory), disk: milli(spec.disk) }
 }
 

@@ -3,13 +3,13 @@
 //! What is kept is the cluster as it was, shared by all decisions of one round; the reasons are worked out when
 //! they are requested.
 
-use crate::ids::{NodeId, Resources, Seq, TaskId};
-use crate::kube::{self, Filter, Funnel, Outcome, Profile, Scheduler};
 use crate::view::{FunnelNode, FunnelStage, FunnelView};
 use crate::world::World;
 use crate::world::containers::orchestrate::Round;
 use std::collections::VecDeque;
 use std::sync::Arc;
+use switchyard_algorithms::kube::{self, Filter, Funnel, Outcome, Profile, Scheduler};
+use switchyard_base::ids::{NodeId, Resources, Seq, TaskId};
 
 /// The most decisions that are kept.
 const KEPT: usize = 1_000;

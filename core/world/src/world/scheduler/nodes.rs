@@ -3,9 +3,9 @@
 //! In a large cluster a few nodes change between two decisions, and only those are looked at again. Any other change goes through
 //! [`DerefMut`], after which all are.
 
-use crate::balance::NodeState;
-use crate::ids::{NodeId, Resources};
 use std::ops::{Deref, DerefMut};
+use switchyard_base::ids::{NodeId, Resources};
+use switchyard_policies::balance::NodeState;
 
 /// Once more than 1 node in so many has changed, a pass over all is as cheap as a list of the changes.
 const SPARSE: usize = 16;

@@ -1,16 +1,16 @@
 //! Placement from the central queue: the rule in force sees the tasks that wait, in the queue's order, and the nodes
 //! with what they have free, and says which goes where, one after the other.
 
-use crate::balance::{Context, Key, NodeState, Request};
-use crate::ids::{ReplicaId, TaskId};
-use crate::queue::Item;
-use crate::trace::{AnySink, Rule};
 use crate::world::World;
 use crate::world::clients::keys::KeyBook;
 use crate::world::clients::source::Tasks;
 use crate::world::scheduler::explain::{Attempt, Moment, Seen};
 use crate::world::setup::Setup;
 use std::sync::Arc;
+use switchyard_base::ids::{ReplicaId, TaskId};
+use switchyard_policies::balance::{Context, Key, NodeState, Request};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{AnySink, Rule};
 
 /// A task that needs a node, as policies see it.
 #[inline(always)]

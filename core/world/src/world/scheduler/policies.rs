@@ -3,20 +3,20 @@
 //! Which tasks wait is known to queues alone; what a discipline says of slices and switches depends on nothing that
 //! waits, so all callers may share the one empty copy here.
 
-use crate::balance::BalancePolicy;
-use crate::clock::Duration;
-use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::ledger::Command;
-use crate::pending::TimerId;
-use crate::place::PlacePolicy;
-use crate::predict::PredictPolicy;
-use crate::queue::{QueueDiscipline, QueuePolicy};
-use crate::rng::Rng;
-use crate::scenario::{Binding, Detect, Policies};
-use crate::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 use crate::world::World;
 use crate::world::scheduler::dispatch::move_over;
 use crate::world::workers::server::ServerId;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq};
+use switchyard_base::pending::TimerId;
+use switchyard_base::rng::Rng;
+use switchyard_policies::balance::BalancePolicy;
+use switchyard_policies::place::PlacePolicy;
+use switchyard_policies::predict::PredictPolicy;
+use switchyard_policies::queue::{QueueDiscipline, QueuePolicy};
+use switchyard_scenario::{Binding, Detect, Policies};
+use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 
 pub(in crate::world) struct Regime {
     pub policies: Policies,

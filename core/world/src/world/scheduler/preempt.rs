@@ -1,15 +1,15 @@
 //! Preemption from the central queue: running tasks are called back to make room for one that goes before them.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
-use crate::order::last_first;
-use crate::queue::{Held, Item};
-use crate::trace::{AnySink, Site};
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::node::ControlNode;
 use crate::world::network::message::Body;
 use crate::world::scheduler::dispatch::Dispatcher;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::order::last_first;
+use switchyard_policies::queue::{Held, Item};
+use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
     /// Recalls running tasks that the head of the central queue goes before, unless some are being recalled already.

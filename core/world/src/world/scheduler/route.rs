@@ -4,15 +4,15 @@
 //! hold its shard and are large enough. The balancer sees either kind as a table of nodes. It keeps its state for each set of
 //! candidates, since one turn for all would starve some.
 
-use crate::balance::{BalancePolicy, Balancer, NodeState};
-use crate::clock::Duration;
-use crate::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
-use crate::queue::Item;
-use crate::rng::Rng;
-use crate::trace::{Candidate, Who};
 use crate::world::World;
 use crate::world::scheduler::nodes::Eligibility;
 use std::collections::BTreeMap;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
+use switchyard_base::rng::Rng;
+use switchyard_policies::balance::{BalancePolicy, Balancer, NodeState};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{Candidate, Who};
 
 /// Beyond so many sets, shards and sizes get no state of their own: a balancer's may be a table of 100 kB.
 const SETS_MAX: usize = 64;

@@ -1,13 +1,13 @@
 //! Builds the view of services and containers.
 
-use crate::clock::Time;
-use crate::ids::{ContainerId, ServiceId};
 use crate::ledger::ContainerRecord;
 use crate::view::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
 use crate::world::World;
 use crate::world::containers::orchestrate::Census;
 use crate::world::faults::input::amounts;
 use crate::world::workers::agent::{Hosted, Phase};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ContainerId, ServiceId};
 
 impl World {
     pub(in crate::world) fn container_views(&self) -> Vec<ContainerView> {

@@ -1,14 +1,14 @@
 //! Builds the view of the control plane: the nodes with their logs and timers, and the messages between them.
 
-use crate::consensus::{Alarm, Boot, Index, LOG_SHOWN, Named as _, Outbox, Payload, Protocol as _, Purpose, Role};
-use crate::ids::ReplicaId;
 use crate::ledger::{Command, ContainerCommand};
-use crate::trace::Site;
 use crate::view::{ControlTally, ControlView, EntryKind, EntryView, Health, MessageView, TimerView};
 use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::control::node::{ControlNode, Replica};
 use crate::world::network::datagram;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{Alarm, Boot, Index, LOG_SHOWN, Named as _, Outbox, Payload, Protocol as _, Purpose, Role};
+use switchyard_trace::trace::Site;
 
 impl World {
     pub(in crate::world) fn control_views(&self) -> Vec<ControlView> {
@@ -117,7 +117,7 @@ fn entries(process: &Process) -> Vec<EntryView> {
     shown.filter_map(|index| Some(entry(index, process.entry(index)?))).collect()
 }
 
-fn entry(index: Index, entry: &crate::consensus::Entry<Command>) -> EntryView {
+fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryView {
     let plain = |what| EntryView {
         index,
         term: entry.term,

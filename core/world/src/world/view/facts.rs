@@ -1,13 +1,13 @@
 //! The world's answers to predicates. They are queried after every event, so a view is built only when needed.
 
-use crate::consensus::{Protocol as _, Role, Status};
 use crate::expect::figure;
-use crate::ids::{NodeId, TaskId};
-use crate::predicate::{Facts, Gauge, NodeState, TaskState, Who};
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::node::{ControlNode, Replica};
 use crate::world::workers::worker::Worker;
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_consensus::{Protocol as _, Role, Status};
+use switchyard_trace::predicate::{Facts, Gauge, NodeState, TaskState, Who};
 
 impl Facts for World {
     fn time(&self) -> f64 {

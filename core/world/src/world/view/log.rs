@@ -1,10 +1,10 @@
 //! The log of one control node in memory and on its disk, at any index: a view holds only the last entries in memory.
 
-use crate::consensus::{Boot, Index, Outbox, Protocol as _, Term};
-use crate::ids::ReplicaId;
 use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::control::node::Replica;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{Boot, Index, Outbox, Protocol as _, Term};
 
 /// The log of a control node.
 #[non_exhaustive]

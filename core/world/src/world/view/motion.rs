@@ -1,14 +1,14 @@
 //! Animation state: the moving parts of the world, read for every frame, where building a whole view would cost more than
 //! the drawing.
 
-use crate::consensus::{Alarm, Protocol as _, Term};
-use crate::ids::{NodeId, ReplicaId, TaskId};
-use crate::order::sort_by_key;
 use crate::view::{MessageView, SHOWN, TimerView};
 use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::network::link::InFlight;
 use crate::world::view::control::{lease, timer};
+use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
+use switchyard_base::order::sort_by_key;
+use switchyard_consensus::{Alarm, Protocol as _, Term};
 
 impl World {
     /// Every message on its way. In no particular order, but one that is on its way keeps its place behind those before it.

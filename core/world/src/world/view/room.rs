@@ -1,10 +1,10 @@
 //! Allocations and reservations of capacity on the nodes.
 
-use crate::clock::Time;
-use crate::ids::TaskId;
 use crate::view::SHOWN;
 use crate::world::World;
 use crate::world::faults::input::amounts;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::TaskId;
 
 impl World {
     /// By tenant: its name, and the processors, memory and disk that its running tasks hold. The first has no name, and has the

@@ -1,13 +1,13 @@
 //! Per-task state of queue disciplines: the details that a discipline's picture shows beyond the view.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, TaskId};
-use crate::queue::Item;
 use crate::world::World;
 use crate::world::workers::server::{Running, Server};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, TaskId};
+use switchyard_policies::queue::Item;
 
 impl World {
-    /// What the discipline compares these tasks by now, in its [`crate::policy::Measure`]. `None` for a task that neither
+    /// What the discipline compares these tasks by now, in its [`switchyard_base::policy::Measure`]. `None` for a task that neither
     /// waits centrally nor waits, runs or does I/O on the node.
     #[must_use]
     pub fn queue_keys(&self, node: NodeId, tasks: &[TaskId]) -> Vec<Option<i64>> {

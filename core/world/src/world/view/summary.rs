@@ -1,10 +1,5 @@
 //! Builds the view of the world: the plain data of [`crate::view`].
 
-use crate::clock::{Duration, Time};
-use crate::ids::{ClassId, NodeId, TaskId};
-use crate::order::{sort_by_key, unsigned};
-use crate::policy::{Family, Policy};
-use crate::queue::{Item, QueueDiscipline};
 use crate::stats::{ClassStats, Meters, jain};
 use crate::view::{
     BlockedView, ClassView, Health, Metrics, PolicyView, QueueView, SHOWN, Series, Tally, TaskDetail, TaskStatus,
@@ -15,6 +10,11 @@ use crate::world::clients::keys::TaskKey;
 use crate::world::clients::source::Task;
 use crate::world::faults::input::amounts;
 use crate::world::workers::worker::Worker;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ClassId, NodeId, TaskId};
+use switchyard_base::order::{sort_by_key, unsigned};
+use switchyard_base::policy::{Family, Policy};
+use switchyard_policies::queue::{Item, QueueDiscipline};
 
 impl World {
     /// This moment, as a reader sees it.

@@ -8,16 +8,16 @@ mod freeze;
 mod health;
 mod run;
 
-use crate::clock::{Duration, Time};
-use crate::ids::{ContainerId, NodeId, Resources, Seq, ServiceId};
 use crate::ledger::Told;
-use crate::pending::{Rank, TimerId};
-use crate::trace::{AnySink, EventKind, Exit, Site};
 use crate::view::ContainerStatus;
 use crate::world::network::message::Body;
 use crate::world::workers::replica::State;
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ContainerId, NodeId, Resources, Seq, ServiceId};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 
 /// What a worker has of containers.
 #[derive(Clone, Debug, Default)]

@@ -2,13 +2,13 @@
 //!
 //! A container holds its room for good, so a task for which the containers leave no room goes back to the dispatcher.
 
-use crate::ids::{NodeId, Resources};
-use crate::queue::{Entrance, Item};
-use crate::trace::{AnySink, Exit};
 use crate::world::World;
 use crate::world::workers::agent::Phase;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
+use switchyard_base::ids::{NodeId, Resources};
+use switchyard_policies::queue::{Entrance, Item};
+use switchyard_trace::trace::{AnySink, Exit};
 
 impl World {
     /// Puts a task into the queue of a server.

@@ -2,12 +2,12 @@
 //!
 //! Until then the task counts as waiting and the processors as idle, as in the textbooks' Gantt charts.
 
-use crate::clock::Duration;
-use crate::ids::{Seq, TaskId};
-use crate::queue::Item;
-use crate::trace::{AnySink, Candidate, Why};
 use crate::world::World;
 use crate::world::workers::server::{Running, Server, ServerId};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{Seq, TaskId};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{AnySink, Candidate, Why};
 
 /// The decision for an attempt, kept for the event of its start.
 #[derive(Clone)]

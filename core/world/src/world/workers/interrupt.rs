@@ -1,12 +1,12 @@
 //! Interruptions of a worker's servers: a crash, a pause, another speed, another discipline.
 
-use crate::clock::Duration;
-use crate::ids::NodeId;
-use crate::queue::Item;
-use crate::trace::AnySink;
 use crate::world::World;
 use crate::world::workers::replica::State;
 use crate::world::workers::server::{FULL_SPEED, ServerId, throttled};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::NodeId;
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::AnySink;
 
 impl World {
     /// A worker loses everything it had. Returns how many tasks and containers that were.

@@ -5,16 +5,16 @@
 //! puts it into the central queue. Meanwhile it holds nothing of the worker. An I/O takes its time whatever happens to
 //! the worker.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
-use crate::pending::Rank;
-use crate::queue::{Entrance, Item};
-use crate::scenario::Io;
-use crate::trace::{AnySink, EventKind, Site};
 use crate::world::clients::source::Task;
 use crate::world::network::message::Stopped;
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::pending::Rank;
+use switchyard_policies::queue::{Entrance, Item};
+use switchyard_scenario::Io;
+use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// How long a frozen control node leaves a task that is back from its I/O.
 const FROZEN: Duration = Duration::from_millis(100);

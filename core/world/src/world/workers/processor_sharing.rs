@@ -6,14 +6,14 @@
 //! whose end lies between two is noticed at the second, and what it was served too much is the others', as if it had
 //! left on time.
 
-use crate::clock::{Duration, Time};
-use crate::ids::TaskId;
-use crate::pending::{Rank, TimerId};
-use crate::trace::{AnySink, Rule};
 use crate::world::Timer;
 use crate::world::World;
 use crate::world::workers::server::{FULL_SPEED, Running, Server, ServerId};
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::TaskId;
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_trace::trace::{AnySink, Rule};
 
 /// The bits below a microsecond.
 const FRACTION: u32 = 32;

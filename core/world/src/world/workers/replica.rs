@@ -4,17 +4,17 @@
 //! share it in proportion to their CPU requests (weighted max-min fairness, as under Linux's control groups). Plain tasks and jobs
 //! keep what they hold. All requests of a replica slow down alike.
 
-use crate::clock::Duration;
-use crate::ids::{ContainerId, NodeId, ServiceId, TaskId};
-use crate::order::sort_by_key;
-use crate::pending::Rank;
 use crate::stats::Gauge;
-use crate::trace::AnySink;
 use crate::world::network::message::Stopped;
 use crate::world::setup::milli;
 use crate::world::workers::agent::Phase;
 use crate::world::workers::server::{FULL_SPEED, Server, ServerId};
 use crate::world::{Timer, World};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{ContainerId, NodeId, ServiceId, TaskId};
+use switchyard_base::order::sort_by_key;
+use switchyard_base::pending::Rank;
+use switchyard_trace::trace::AnySink;
 
 /// The least time between a worker's refusals. A dispatcher that has not heard of a container's end sends the requests again, and
 /// on a network without latency time would never pass.

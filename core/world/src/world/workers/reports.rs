@@ -10,17 +10,17 @@
 //! back to the leader that it had, asks that node no more, and from then on leaves a leader only when a report has waited
 //! [`PATIENCE`] since it was said, not since the worker last looked.
 
-use crate::clock::{Duration, Time};
-use crate::consensus::ReplicaSet;
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
-use crate::pending::{Rank, TimerId};
-use crate::queue::Item;
-use crate::trace::{AnySink, EventKind, MessageKind, Site};
 use crate::world::network::link::Envelope;
 use crate::world::network::message::Body;
 use crate::world::workers::results::Kept;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
+use switchyard_base::pending::{Rank, TimerId};
+use switchyard_consensus::ReplicaSet;
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
 
 /// How long a worker waits for an answer to what it reported.
 const PATIENCE: Duration = Duration::from_millis(500);

@@ -4,11 +4,11 @@
 //! memory. After a crash it reads its disk and reports what is there before it says that it has started, so these tasks
 //! are recorded as done and only the others are given out anew.
 
-use crate::ids::{NodeId, Seq, TaskId};
-use crate::scenario::Checksums;
-use crate::trace::{AnySink, DiskEvent, Site};
 use crate::world::World;
 use crate::world::network::message::Body;
+use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_scenario::Checksums;
+use switchyard_trace::trace::{AnySink, DiskEvent, Site};
 
 /// The result of one attempt.
 #[derive(Clone, Copy, Debug)]

@@ -4,16 +4,16 @@
 //! it goes (its worker freezes or slows down, or the discipline changes) accounts for what was done so far and sets the
 //! timer anew.
 
-use crate::clock::Duration;
-use crate::ids::{NodeId, Seq, TaskId};
-use crate::order::last_first;
-use crate::pending::Rank;
-use crate::queue::{Entrance, Item};
-use crate::trace::{AnySink, Candidate, EventKind, Rule, Site, Verdict, Why};
 use crate::world::network::message::{Body, Stopped};
 use crate::world::workers::io::next_io;
 use crate::world::workers::server::{Running, ServerId};
 use crate::world::{Timer, World};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, Seq, TaskId};
+use switchyard_base::order::last_first;
+use switchyard_base::pending::Rank;
+use switchyard_policies::queue::{Entrance, Item};
+use switchyard_trace::trace::{AnySink, Candidate, EventKind, Rule, Site, Verdict, Why};
 
 impl World {
     /// Lets a worker start whatever it can start now.

@@ -3,15 +3,15 @@
 //! A worker has one server for its plain tasks, and one for each container that serves requests. Disciplines, slices, I/O and
 //! admission see a server, and so cannot tell the two apart.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, Resources, Seq, Speed, TaskId};
-use crate::pending::TimerId;
-use crate::queue::{Cluster, Held, Item, Left, Machine, QueueDiscipline};
 use crate::world::workers::context_switch::Switch;
 use crate::world::workers::io::Blocked;
 use crate::world::workers::processor_sharing::Share;
 use crate::world::workers::worker::Worker;
 use std::ops::{Index, IndexMut};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, Resources, Seq, Speed, TaskId};
+use switchyard_base::pending::TimerId;
+use switchyard_policies::queue::{Cluster, Held, Item, Left, Machine, QueueDiscipline};
 
 /// A speed of 1, in the unit of [`Server::speed`].
 pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;

@@ -7,12 +7,6 @@
 //! A worker knows nothing of the ledger. What it runs carries an attempt number, and it repeats that number in its
 //! report; whether the number is still the current one is for the ledger to say.
 
-use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, RegionId, Seq, Speed, TaskId};
-use crate::pending::Rank;
-use crate::queue::{Entrance, Item, QueueDiscipline};
-use crate::scenario::{HOSTNAME, NodeSpec, REGION, Taint};
-use crate::trace::{AnySink, EventKind, Rule, Site, Why};
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{Body, Stopped};
 use crate::world::scheduler::dispatch::capacity;
@@ -24,6 +18,12 @@ use crate::world::workers::server::{Running, Server, ServerId};
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, RegionId, Seq, Speed, TaskId};
+use switchyard_base::pending::Rank;
+use switchyard_policies::queue::{Entrance, Item, QueueDiscipline};
+use switchyard_scenario::{HOSTNAME, NodeSpec, REGION, Taint};
+use switchyard_trace::trace::{AnySink, EventKind, Rule, Site, Why};
 
 #[derive(Clone)]
 pub(in crate::world) struct Worker {

@@ -11,30 +11,30 @@ const APART: [&str; 3] = ["diagram", "explore", "history"];
 /// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone, or that
 /// have their own Chinese.
 const ELSEWHERE: [&str; 24] = [
-    "balance",
-    "class.rs",
-    "class/",
-    "homework",
-    "markup.rs",
+    "algorithms/kube/funnel.rs",
+    "algorithms/kube/hpa",
+    "algorithms/kube/scheduler.rs",
+    "algorithms/optimize",
+    "base/schema.rs",
     "cluster/detail.rs",
     "cluster/sentence.rs",
     "consensus/effect.rs",
-    "expect",
-    "export",
-    "kube/funnel.rs",
-    "lab",
-    "kube/hpa",
-    "kube/scheduler.rs",
-    "optimize",
-    "place",
-    "predicate/happening.rs",
-    "queue",
-    "race/figure.rs",
-    "race/table.rs",
+    "laboratory",
+    "playground/class",
+    "playground/homework",
+    "playground/markup.rs",
+    "policies/balance",
+    "policies/place",
+    "policies/queue",
+    "policies/script/names.rs",
     "scenario/schema.rs",
-    "schema.rs",
-    "script/names.rs",
+    "script/place.rs",
+    "session/export",
+    "session/race/figure.rs",
+    "session/race/table.rs",
     "solve",
+    "trace/predicate/happening.rs",
+    "world/expect",
 ];
 /// What stands around names and messages and says nothing itself, the syntax of Kubernetes and Rhai, and parts of summaries.
 const AROUND: [&str; 14] = [
@@ -154,11 +154,11 @@ fn every_message_of_the_core_speaks_chinese() {
     let (mut missing, mut seen) = (BTreeSet::new(), 0);
     for path in all {
         let name = path.to_string_lossy().replace('\\', "/");
-        let name = name.rsplit("/src/").next().unwrap_or_default();
+        let name = name.rsplit("/core/").next().unwrap_or_default().replacen("/src/", "/", 1);
         // The profiles of protocols and the causes of undone work have tables and tests of their own.
         if name.ends_with("tests.rs")
             || name.ends_with(".rhai")
-            || name == "progress.rs"
+            || name == "world/progress.rs"
             || (name.starts_with("consensus/") && name.ends_with("/profile.rs"))
             || ELSEWHERE.iter().any(|other| name.starts_with(other))
         {

@@ -2,8 +2,8 @@
 //! leases (6.4.1), pipelining (10.2.1).
 
 use crate::raft::cluster::{Cluster, Message, disk, id};
-use switchyard::consensus::raft::{Params, Reads, Timer, VoteRule, Why};
-use switchyard::consensus::{Change, Index, Proposal, Refusal, Request, RequestId, Response, Role};
+use switchyard_consensus::raft::{Params, Reads, Timer, VoteRule, Why};
+use switchyard_consensus::{Change, Index, Proposal, Refusal, Request, RequestId, Response, Role};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,8 +1,8 @@
 //! Terms act as a logical clock.
 
 use crate::raft::cluster::{Cluster, disk, id};
-use switchyard::consensus::Role;
-use switchyard::consensus::raft::{Appended, Message, Params, Timer};
+use switchyard_consensus::Role;
+use switchyard_consensus::raft::{Appended, Message, Params, Timer};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

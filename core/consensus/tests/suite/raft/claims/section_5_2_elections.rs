@@ -1,9 +1,9 @@
 //! Leader election.
 
 use crate::raft::cluster::{Cluster, Message, disk, id, set};
-use switchyard::clock::Duration;
-use switchyard::consensus::Role;
-use switchyard::consensus::raft::{Message as Raft, Params, Timer, VoteRule, Why};
+use switchyard_base::clock::Duration;
+use switchyard_consensus::Role;
+use switchyard_consensus::raft::{Message as Raft, Params, Timer, VoteRule, Why};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

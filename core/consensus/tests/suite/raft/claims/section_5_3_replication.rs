@@ -1,8 +1,8 @@
 //! Log replication.
 
 use crate::raft::cluster::{Cluster, Message, disk, id};
-use switchyard::consensus::Role;
-use switchyard::consensus::raft::{AppendRule, Params, Timer, Why};
+use switchyard_consensus::Role;
+use switchyard_consensus::raft::{AppendRule, Params, Timer, Why};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

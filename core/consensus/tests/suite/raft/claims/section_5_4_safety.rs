@@ -1,8 +1,8 @@
 //! Safety: what restricts elections and commits.
 
 use crate::raft::cluster::{Cluster, Message, Storage, disk, id};
-use switchyard::consensus::raft::{Params, SettingRole, Timer, VoteRule, Why};
-use switchyard::consensus::{Index, Role};
+use switchyard_consensus::raft::{Params, SettingRole, Timer, VoteRule, Why};
+use switchyard_consensus::{Index, Role};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

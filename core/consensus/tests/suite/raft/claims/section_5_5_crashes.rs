@@ -1,8 +1,8 @@
 //! Follower and candidate crashes.
 
 use crate::raft::cluster::{Cluster, id};
-use switchyard::consensus::Role;
-use switchyard::consensus::raft::{Params, Timer};
+use switchyard_consensus::Role;
+use switchyard_consensus::raft::{Params, Timer};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,11 +1,11 @@
 //! Cluster membership changes. Joint consensus is the paper's; one server at a time is section 4.1 of the dissertation.
 
 use crate::raft::cluster::{Cluster, disk, id, set};
-use switchyard::consensus::raft::{Params, Timer, Why, Write};
-use switchyard::consensus::{
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::raft::{Params, Timer, Why, Write};
+use switchyard_consensus::{
     Change, Entries, Entry, Index, Membership, Payload, Refusal, ReplicaSet, Response, Role, Term,
 };
-use switchyard::ids::ReplicaId;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

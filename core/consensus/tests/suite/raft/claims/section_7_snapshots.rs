@@ -1,8 +1,8 @@
 //! Log compaction.
 
 use crate::raft::cluster::{Cluster, Message, SNAPSHOT_BYTES, disk, id};
-use switchyard::consensus::raft::{Params, Timer, Why};
-use switchyard::consensus::{Change, Flow, Index, Role, Term};
+use switchyard_consensus::raft::{Params, Timer, Why};
+use switchyard_consensus::{Change, Flow, Index, Role, Term};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -1,8 +1,8 @@
 //! Client interaction.
 
 use crate::raft::cluster::{Cluster, disk, id};
-use switchyard::consensus::raft::{Message, Params, Timer};
-use switchyard::consensus::{Index, Refusal, Response, Role, Term};
+use switchyard_consensus::raft::{Message, Params, Timer};
+use switchyard_consensus::{Index, Refusal, Response, Role, Term};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

@@ -6,7 +6,7 @@
 //! the needs that it makes fit, and the next search there measures the windows anew.
 
 use super::{Amounts, Course, Place, Range, Step, fits};
-use crate::clock::{Duration, Time};
+use switchyard_base::clock::{Duration, Time};
 
 /// Bounds are kept for so many needs. For others a search passes over the blocks in which the need fits nowhere.
 const NEEDS: usize = 64;
@@ -171,8 +171,8 @@ impl Search<'_> {
 mod tests {
     use super::super::each;
     use super::*;
-    use crate::ids::NodeId;
-    use crate::rng::Rng;
+    use switchyard_base::ids::NodeId;
+    use switchyard_base::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 

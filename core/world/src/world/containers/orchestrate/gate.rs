@@ -1,12 +1,12 @@
 //! Start and stop order: a service starts when its dependencies meet their conditions, and stops when no service that
 //! depends on it is left.
 
-use crate::ids::{ContainerId, NodeId, ServiceId};
 use crate::ledger::{ContainerRecord, Containers};
-use crate::scenario::Condition;
 use crate::view::ContainerStatus;
 use crate::world::containers::services::ServiceSetup;
 use std::collections::BTreeMap;
+use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
+use switchyard_scenario::Condition;
 
 /// The containers of a ledger, by service.
 pub(in crate::world) struct Census<'a> {

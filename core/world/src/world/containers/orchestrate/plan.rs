@@ -3,14 +3,14 @@
 use super::gate::Census;
 use super::rollout;
 use super::spot::{Compared, ROUND, Round, Spots};
-use crate::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
 use crate::ledger::{ContainerCommand, ContainerRecord};
-use crate::order::{Gather as _, sort_by_key, unsigned};
-use crate::trace::StopReason;
 use crate::view::{ContainerStatus, ProtectedView};
 use crate::world::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
+use switchyard_base::order::{Gather as _, sort_by_key, unsigned};
+use switchyard_trace::trace::StopReason;
 
 /// Containers that find the same nodes: those of a service, or one of a daemon.
 pub(super) type Kin = (ServiceId, u16);

@@ -4,12 +4,14 @@
 //! millicores when nodes are scored, as upstream has it; of memory and disk, whose unit is the scenario's own, it counts
 //! as nothing. Images are taken to be given in mebibytes, as those of imported scenarios are.
 
-use crate::ids::Resources;
-use crate::kube::{Container, Invalid, PodTemplate, Quantities, Requirement, Selector, Toleration, TolerationOperator};
-use crate::scenario::constraints::constraints;
-pub(in crate::world) use crate::scenario::constraints::taint;
-use crate::scenario::{Image, ServiceKind, ServiceSpec};
 use std::collections::BTreeMap;
+use switchyard_algorithms::kube::{
+    Container, Invalid, PodTemplate, Quantities, Requirement, Selector, Toleration, TolerationOperator,
+};
+use switchyard_base::ids::Resources;
+use switchyard_scenario::constraints::constraints;
+pub(in crate::world) use switchyard_scenario::constraints::taint;
+use switchyard_scenario::{Image, ServiceKind, ServiceSpec};
 
 /// The label that says of which service a container is.
 const SERVICE: &str = "service";

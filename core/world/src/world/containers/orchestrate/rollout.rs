@@ -5,13 +5,13 @@
 //! stopped counts as there until it is gone, so there are never more than that.
 
 use super::gate::Census;
-use crate::ids::{ContainerId, ServiceId};
 use crate::ledger::{ContainerCommand, ContainerRecord};
-use crate::order::sort_by_key;
-use crate::scenario::ServiceKind;
-use crate::trace::StopReason;
 use crate::view::ContainerStatus;
 use std::collections::BTreeSet;
+use switchyard_base::ids::{ContainerId, ServiceId};
+use switchyard_base::order::sort_by_key;
+use switchyard_scenario::ServiceKind;
+use switchyard_trace::trace::StopReason;
 
 type Listed<'a> = (ContainerId, &'a ContainerRecord);
 

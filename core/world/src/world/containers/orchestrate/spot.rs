@@ -8,15 +8,17 @@
 
 use super::gate::Census;
 use super::pod;
-use crate::balance::NodeState;
-use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
-use crate::kube::{self, Budget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler, TemplateId};
-use crate::order::Gather as _;
-use crate::trace::{Candidate, Verdict};
 use crate::world::World;
 use crate::world::containers::services::ServiceSetup;
 use crate::world::scheduler::dispatch::Member;
 use std::collections::BTreeMap;
+use switchyard_algorithms::kube::{
+    self, Budget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler, TemplateId,
+};
+use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
+use switchyard_base::order::Gather as _;
+use switchyard_policies::balance::NodeState;
+use switchyard_trace::trace::{Candidate, Verdict};
 
 /// The taint of a node that is believed to be down.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
@@ -226,7 +228,7 @@ impl Round {
             compared[place].verdict = Verdict::Chosen;
             compared.swap(0, place);
         }
-        compared.truncate(crate::trace::CANDIDATES);
+        compared.truncate(switchyard_trace::trace::CANDIDATES);
         compared
     }
 

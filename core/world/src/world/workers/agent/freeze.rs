@@ -1,8 +1,8 @@
 //! Worker faults and containers: a crash kills them, and a pause suspends them.
 
 use super::{Phase, World};
-use crate::clock::Time;
-use crate::ids::NodeId;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::NodeId;
 
 impl World {
     /// A worker loses its containers, and the images that it does not have whole. Returns how many containers.

@@ -7,11 +7,11 @@
 //! when its start-up time is over.
 
 use super::{Phase, Run, World};
-use crate::clock::{Duration, Time};
-use crate::ids::{ContainerId, NodeId};
-use crate::scenario::{Health, ServiceSpec, Unhealthy};
-use crate::trace::{AnySink, EventKind, Exit, Site};
 use crate::view::ContainerStatus;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ContainerId, NodeId};
+use switchyard_scenario::{Health, ServiceSpec, Unhealthy};
+use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 
 /// A kind of check; its number is its place in [`Run::checks`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,13 +1,13 @@
 //! The lifecycle of a container: its start, its exit, and the restart policy.
 
 use super::{Hosted, Phase, Run, State, World};
-use crate::clock::{Duration, Time};
-use crate::ids::{ContainerId, NodeId, Seq};
-use crate::scenario::{Failure, RestartPolicy};
-use crate::trace::{AnySink, EventKind, Exit, Site};
 use crate::view::ContainerStatus;
 use crate::world::containers::services::ServiceSetup;
 use crate::world::workers::worker::Worker;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{ContainerId, NodeId, Seq};
+use switchyard_scenario::{Failure, RestartPolicy};
+use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
 
 impl Worker {
     /// What is left of a job's work now.

@@ -1,0 +1,185 @@
+//! The scheduler's filters in their order, here called gates, and the sentence about the nodes that pass the most.
+
+use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
+use super::resource::{CPU, MEMORY, PORT, VOLUME, amount, named};
+use super::sentence::{Phrase, Sentence, listed};
+use std::collections::BTreeSet;
+use switchyard_algorithms::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
+use switchyard_base::order::Gather as _;
+
+/// In the scheduler's order, but that a volume comes with what else confines a pod to some nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Gate<'a> {
+    Cordon,
+    Taints,
+    Labels,
+    Volume,
+    Ports,
+    Pods,
+    Cpu,
+    Memory,
+    Other(&'a str),
+    Spread,
+    Affinity,
+}
+
+impl<'a> Gate<'a> {
+    pub fn of(rejection: &'a Rejection) -> Self {
+        match &rejection.reason {
+            Reason::Unschedulable => Self::Cordon,
+            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE => Self::Cordon,
+            Reason::Untolerated { .. } => Self::Taints,
+            Reason::OtherLabel { .. } | Reason::NoTermMet => Self::Labels,
+            Reason::OtherNode { .. } => Self::Volume,
+            Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } if key == VOLUME => Self::Volume,
+            Reason::TooManyPods { .. } => Self::Pods,
+            Reason::Insufficient { resource, .. } => Self::of_resource(resource),
+            _ if rejection.filter == Filter::PodTopologySpread => Self::Spread,
+            _ => Self::Affinity,
+        }
+    }
+
+    pub fn of_resource(resource: &'a str) -> Self {
+        match resource {
+            CPU => Self::Cpu,
+            MEMORY => Self::Memory,
+            _ if resource.starts_with(PORT) => Self::Ports,
+            _ if resource.starts_with(VOLUME) => Self::Volume,
+            _ => Self::Other(resource),
+        }
+    }
+
+    pub fn resource(self) -> Option<&'a str> {
+        match self {
+            Self::Cpu => Some(CPU),
+            Self::Memory => Some(MEMORY),
+            Self::Other(resource) => Some(resource),
+            _ => None,
+        }
+    }
+}
+
+/// A node, and all that keeps a pod from it.
+pub(super) struct Verdict {
+    pub node: NodeId,
+    pub rejections: Vec<Rejection>,
+}
+
+impl Verdict {
+    pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
+        scheduler.filter(template).map(|(node, rejections)| Self { node, rejections }).collect()
+    }
+
+    /// The first gate that the node does not pass.
+    pub fn stop(&self) -> Option<(Gate<'_>, &Reason)> {
+        self.rejections.iter().map(|it| (Gate::of(it), &it.reason)).min_by_key(|(gate, _)| *gate)
+    }
+
+    /// True when the node is ruled out, and by such gates alone.
+    pub fn fails_only(&self, gates: impl Fn(Gate) -> bool) -> bool {
+        !self.rejections.is_empty() && self.rejections.iter().all(|it| gates(Gate::of(it)))
+    }
+}
+
+/// What is free of the resource that is lacking.
+pub(super) fn free(reason: &Reason) -> i64 {
+    if let Reason::Insufficient { free, .. } = reason { (*free).max(0) } else { 0 }
+}
+
+/// Why a pod has no node, in one sentence. The last gate that any node reaches decides what is said.
+pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
+    let stops: Vec<_> = verdicts.iter().filter_map(|verdict| Some((verdict.node, verdict.stop()?))).collect();
+    let Some(gate) = stops.iter().map(|(_, (gate, _))| *gate).max().filter(|_| stops.len() == verdicts.len()) else {
+        return Phrase::FitsNow.with(&[&(verdicts.len() - stops.len())]);
+    };
+    let last: Vec<(NodeId, &Reason)> =
+        stops.iter().filter(|(_, stop)| stop.0 == gate).map(|(node, stop)| (*node, stop.1)).collect();
+    let count = last.len();
+    let rank = |reason: &Reason| if matches!(reason, Reason::NoTopology { .. }) { -1 } else { free(reason) };
+    let (best, reason) = *last.iter().rev().max_by_key(|(_, reason)| rank(reason)).expect("a node stops at the gate");
+    match reason {
+        _ if gate == Gate::Cordon => Phrase::AllCordoned.with(&[]),
+        Reason::Untolerated { .. } | Reason::Unschedulable => {
+            let keys = last
+                .iter()
+                .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
+            Phrase::AllTainted.with(&[&distinct(keys)])
+        }
+        Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => confined(verdicts, gate),
+        _ if gate == Gate::Volume => confined(verdicts, gate),
+        Reason::Insufficient { resource, .. } if gate == Gate::Ports => {
+            Phrase::PortTaken.with(&[&count, &&resource[PORT.len()..]])
+        }
+        Reason::TooManyPods { .. } => Phrase::NodesFull.with(&[&count]),
+        Reason::Insufficient { resource, asked, .. } => {
+            let size = |id: NodeId| node::allocatable(node::get(cluster, id), resource);
+            let allowed = stops.iter().filter(|(_, stop)| stop.0 > Gate::Volume);
+            let largest = allowed.clone().map(|(id, _)| size(*id)).max().unwrap_or(0);
+            if largest < *asked {
+                return Phrase::LargerThanNodes.with(&[&named(resource, *asked), &amount(resource, largest)]);
+            }
+            let phrase = if allowed.count() == count { Phrase::NoRoom } else { Phrase::NoRoomTogether };
+            phrase.with(&[
+                &named(resource, *asked),
+                &count,
+                &amount(resource, free(reason)),
+                &node::get(cluster, best).name,
+            ])
+        }
+        Reason::NoTopology { key } => Phrase::NoTopology.with(&[&count, key]),
+        Reason::Skew { key, max_skew, .. } => skewed(cluster, verdicts, &last, (key, *max_skew)),
+        Reason::NotMet { key, .. } => Phrase::NoCompanion.with(&[&count, &topology(key)]),
+        Reason::Refused { key, .. } => Phrase::AvoidsOthers.with(&[&count, &topology(key)]),
+        Reason::RefusedByOthers { key, .. } => Phrase::AvoidedByOthers.with(&[&count, &topology(key)]),
+    }
+}
+
+/// Labels or a volume leave no node: either none matches, or those that match were ruled out before.
+fn confined(verdicts: &[Verdict], gate: Gate) -> Sentence {
+    let matching: Vec<_> =
+        verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate)).collect();
+    let is_cordoned = |verdict: &&Verdict| verdict.stop().is_some_and(|(gate, _)| gate == Gate::Cordon);
+    match gate {
+        Gate::Volume if matching.is_empty() => Phrase::VolumeUnreachable.with(&[]),
+        Gate::Volume => Phrase::VolumeConfines.with(&[&matching.len()]),
+        _ if matching.is_empty() => Phrase::NoNodeMatches.with(&[]),
+        _ if matching.iter().all(is_cordoned) => Phrase::MatchesCordoned.with(&[&matching.len()]),
+        _ => {
+            let stops = matching.iter().filter_map(|verdict| verdict.stop());
+            let keys = stops
+                .filter_map(|(_, it)| if let Reason::Untolerated { key, .. } = it { Some(key.as_str()) } else { None });
+            Phrase::MatchesTainted.with(&[&matching.len(), &distinct(keys)])
+        }
+    }
+}
+
+fn skewed(
+    cluster: &Cluster,
+    verdicts: &[Verdict],
+    last: &[(NodeId, &Reason)],
+    (key, max_skew): (&str, u32),
+) -> Sentence {
+    let domain = cluster.domain_by(key);
+    let is_even =
+        |verdict: &&Verdict| verdict.rejections.iter().all(|it| !matches!(Gate::of(it), Gate::Spread | Gate::Labels));
+    let wanted = distinct(verdicts.iter().filter(is_even).filter_map(|verdict| domain(verdict.node)));
+    let by_this = |(_, reason): &(NodeId, &Reason)| matches!(reason, Reason::Skew { key: own, .. } if own == key);
+    if key == HOSTNAME || wanted.is_empty() || !last.iter().all(by_this) {
+        return Phrase::Skewed.with(&[&last.len(), &topology(key), &max_skew]);
+    }
+    Phrase::WrongDomain.with(&[
+        &last.len(),
+        &topology(key),
+        &distinct(last.iter().filter_map(|(id, _)| domain(*id))),
+        &wanted,
+    ])
+}
+
+/// What the domains of a topology are called.
+pub(super) fn topology(key: &str) -> &str {
+    if key == HOSTNAME { "node" } else { short_key(key) }
+}
+
+pub(super) fn distinct<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    listed(&names.gather::<BTreeSet<_>>().into_iter().collect::<Vec<_>>())
+}

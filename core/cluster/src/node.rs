@@ -1,0 +1,114 @@
+//! Well-known labels and taints of nodes: zones, pools, cordons.
+
+use switchyard_algorithms::kube::{Cluster, Effect, Node, NodeId, NodeTerm, PodTemplate, Scheduler, Taint, TemplateId};
+
+pub(super) use switchyard_algorithms::kube::HOSTNAME;
+pub(super) use switchyard_import::kubernetes::node::UNSCHEDULABLE;
+pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE, node_named as named};
+
+pub(super) const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
+pub(super) const REGIONS: [&str; 2] = ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];
+/// The labels by which providers name a node's pool. Without one, the nodes of a type count as a pool.
+pub(super) const POOLS: [&str; 8] = [
+    "karpenter.sh/nodepool",
+    "cloud.google.com/gke-nodepool",
+    "eks.amazonaws.com/nodegroup",
+    "kubernetes.azure.com/agentpool",
+    "agentpool",
+    "doks.digitalocean.com/node-pool",
+    "kops.k8s.io/instancegroup",
+    "node.kubernetes.io/instance-type",
+];
+pub(super) const CONTROL_PLANE: [&str; 2] = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
+
+pub(super) fn zone(node: &Node) -> Option<&str> {
+    ZONES.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
+}
+
+pub(super) fn pool(node: &Node) -> Option<&str> {
+    POOLS.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
+}
+
+pub(super) fn is_control_plane(node: &Node) -> bool {
+    CONTROL_PLANE.iter().any(|key| node.labels.contains_key(*key))
+}
+
+/// True for the taints by which Kubernetes reports a node's condition: tolerating one cures nothing.
+pub(super) fn is_condition(taint: &Taint) -> bool {
+    taint.key.starts_with("node.kubernetes.io/")
+}
+
+/// A label without its prefix: `zone` of `topology.kubernetes.io/zone`.
+pub(super) fn short_key(key: &str) -> &str {
+    key.rsplit('/').next().unwrap_or(key)
+}
+
+pub(super) fn taint(key: &str, effect: Effect) -> Taint {
+    Taint { key: key.to_owned(), value: String::new(), effect }
+}
+
+/// The taints that keep a pod from a node.
+pub(super) fn untolerated<'a>(node: &'a Node, pod: &'a PodTemplate) -> impl Iterator<Item = &'a Taint> {
+    let hard = node.taints.iter().filter(|taint| taint.effect != Effect::PreferNoSchedule);
+    hard.filter(|taint| !pod.tolerations.iter().any(|own| own.tolerates(taint)))
+}
+
+/// As `kubectl taint` takes it: `gpu=true:NoSchedule`.
+pub(super) fn taint_text(Taint { key, value, effect }: &Taint) -> String {
+    let effect = Effect::ALL.iter().find(|(_, known)| known == effect).map_or("", |(name, _)| name);
+    format!("{key}{}{value}:{effect}", if value.is_empty() { "" } else { "=" })
+}
+
+/// Terms in the syntax of selectors, with `|` between those of which one has to be met.
+pub(super) fn terms(terms: &[NodeTerm]) -> String {
+    let one = |term: &NodeTerm| format!("{},{}", term.labels, term.fields).trim_matches(',').to_owned();
+    terms.iter().map(one).collect::<Vec<_>>().join(" | ")
+}
+
+pub(super) fn get(cluster: &Cluster, id: NodeId) -> &Node {
+    cluster.node(id).expect("the nodes of a snapshot are never removed")
+}
+
+pub(super) fn allocatable(node: &Node, resource: &str) -> i64 {
+    node.allocatable.get(resource).copied().unwrap_or(0)
+}
+
+pub(super) fn free(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
+    (allocatable(get(cluster, id), resource) - cluster.requested(id, resource)).max(0)
+}
+
+/// For how many pods of a template a node has room.
+pub(super) fn room(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize {
+    let slots = (get(cluster, id).pods_max.unwrap_or(u32::MAX) as usize).saturating_sub(cluster.pods_on(id).len());
+    cluster.requests(template).map(|(name, asked)| free(cluster, id, name) / asked).fold(slots as i64, i64::min)
+        as usize
+}
+
+/// A new and healthy node of the same kind, in the same zone.
+pub(super) fn twin(model: &Node) -> Node {
+    let mut twin = Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
+    twin.taints.retain(|taint| !is_condition(taint));
+    // Drivers of local volumes have labels of their own for the node's name.
+    let own = twin.labels.iter_mut().filter(|(key, value)| *key == HOSTNAME || **value == model.name);
+    own.for_each(|(_, value)| value.clone_from(&twin.name));
+    twin
+}
+
+/// Changes the taints or the cordon of a node.
+pub(super) fn edit(scheduler: &mut Scheduler, id: NodeId, change: fn(&mut Node)) {
+    let mut node = get(scheduler.cluster(), id).clone();
+    change(&mut node);
+    scheduler.update_node(id, node).expect("its name and its amounts are the same");
+}
+
+/// The node controller mirrors a cordon in a taint, which spread constraints may honour.
+pub(super) fn cordon(node: &mut Node) {
+    uncordon(node);
+    node.unschedulable = true;
+    node.taints.push(taint(UNSCHEDULABLE, Effect::NoSchedule));
+}
+
+pub(super) fn uncordon(node: &mut Node) {
+    node.unschedulable = false;
+    node.taints.retain(|taint| taint.key != UNSCHEDULABLE);
+}

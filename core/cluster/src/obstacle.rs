@@ -1,0 +1,140 @@
+//! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port, the conflicting pod.
+
+use super::detail::Detail;
+use super::gate::{self, Gate, Verdict, distinct, topology};
+use super::node::{self, UNSCHEDULABLE, short_key};
+use super::pod::{Mount, Pod, Tie};
+use super::resource::{PORT, VOLUME, named};
+use super::sentence::{Phrase, Sentence};
+use switchyard_algorithms::kube::{Cluster, NodeId, PodId, PodTemplate, PodTerm, Reason, Rejection};
+
+/// A pod without a node, among the pods that have one.
+pub(super) struct Obstacles<'a> {
+    pub cluster: &'a Cluster,
+    pub pod: &'a Pod,
+    /// The name of a bound pod.
+    pub name: &'a dyn Fn(PodId) -> &'a str,
+}
+
+impl Obstacles<'_> {
+    /// Why the pod has no node, with the names that the sentence about all nodes leaves out, from one of them.
+    pub fn cause(&self, verdicts: &[Verdict]) -> Sentence {
+        let mut said = gate::sentence(self.cluster, verdicts);
+        let farthest = verdicts.iter().rev().max_by_key(|verdict| verdict.stop().map(|(gate, _)| gate));
+        let Some((last, (gate, reason))) = farthest.and_then(|verdict| Some((verdict, verdict.stop()?))) else {
+            return said;
+        };
+        let passing = || verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate));
+        if let Some(mount) = self.mount(reason).filter(|_| said.phrase == Phrase::VolumeConfines) {
+            said = said.and(Detail::ClaimTies, &[&mount.claim, &passing().count()]);
+            said = self.describe(said, last.node, reason);
+        }
+        let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
+        let example = passing().next().filter(|_| is_confined).unwrap_or(last);
+        match said.phrase {
+            Phrase::FitsNow | Phrase::AllCordoned => said,
+            _ if is_confined => self.describe_all(said, example, &|own| own <= gate),
+            _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => self.describe(said, last.node, reason),
+            _ => said,
+        }
+    }
+
+    /// Adds the node with the fewest obstacles, and all of them. A volume is the hardest to move, and room the easiest to make.
+    pub fn nearest(&self, said: Sentence, verdicts: &[Verdict]) -> Sentence {
+        let distance = |it: &&Verdict| {
+            let is_out_of_reach = it.rejections.iter().any(|it| Gate::of(it) == Gate::Volume);
+            (is_out_of_reach, it.rejections.len(), it.stop().is_some_and(|(gate, _)| gate <= Gate::Volume))
+        };
+        let Some(nearest) = verdicts.iter().min_by_key(distance) else { return said };
+        let said = said.and(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
+        self.describe_all(said, nearest, &|_| true)
+    }
+
+    fn describe_all(&self, said: Sentence, verdict: &Verdict, gates: &dyn Fn(Gate) -> bool) -> Sentence {
+        let rejections = verdict.rejections.iter().filter(|it| gates(Gate::of(it)));
+        rejections.fold(said, |said, Rejection { reason, .. }| self.describe(said, verdict.node, reason))
+    }
+
+    fn describe(&self, said: Sentence, id: NodeId, reason: &Reason) -> Sentence {
+        let (node, pod) = (node::get(self.cluster, id), self.template());
+        let (detail, what) = match reason {
+            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => return said,
+            Reason::Unschedulable => (Detail::Cordoned, String::new()),
+            Reason::Untolerated { .. } => {
+                let taints = node::untolerated(node, pod).filter(|it| it.key != UNSCHEDULABLE || !node.unschedulable);
+                (Detail::Tainted, taints.map(node::taint_text).collect::<Vec<_>>().join(", "))
+            }
+            Reason::OtherLabel { .. } => {
+                let missing = pod.node_selector.iter().filter(|(key, value)| node.labels.get(*key) != Some(value));
+                (Detail::Unlabelled, missing.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(","))
+            }
+            Reason::NoTermMet => {
+                (Detail::Unlabelled, node::terms(pod.node_affinity.required.as_deref().unwrap_or(&[])))
+            }
+            Reason::NoTopology { key } => (Detail::Unlabelled, key.clone()),
+            Reason::TooManyPods { .. } => (Detail::Full, String::new()),
+            Reason::Insufficient { resource, .. } if resource.starts_with(PORT) => {
+                let holds = |other: &PodTemplate| other.overhead.contains_key(resource);
+                let holders = self.names(&|other, on| on == id && holds(other));
+                return said.and(Detail::PortHeld, &[&node.name, &&resource[PORT.len()..], &holders]);
+            }
+            Reason::Insufficient { resource, asked, .. } if !resource.starts_with(VOLUME) => {
+                (Detail::Short, named(resource, asked - gate::free(reason)))
+            }
+            Reason::Insufficient { .. } | Reason::OtherNode { .. } => {
+                return self.describe_claim(said, &node.name, reason);
+            }
+            Reason::Skew { key, .. } => (Detail::Uneven, topology(key).to_owned()),
+            Reason::NotMet { .. } => {
+                let selectors = pod.affinity.iter().filter_map(|term| Some(term.selector.as_ref()?.to_string()));
+                (Detail::Unaccompanied, selectors.collect::<Vec<_>>().join(","))
+            }
+            Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } => {
+                return self.describe_rivals(said, id, key);
+            }
+        };
+        if what.is_empty() { said.and(detail, &[&node.name]) } else { said.and(detail, &[&node.name, &what]) }
+    }
+
+    fn describe_claim(&self, said: Sentence, node: &str, reason: &Reason) -> Sentence {
+        let Some(Mount { claim, tie, .. }) = self.mount(reason) else { return said };
+        match tie {
+            Tie::Volume { name, terms } => said.and(Detail::OutOfReach, &[&node, claim, name, terms]),
+            Tie::Class(class) => said.and(Detail::NoVolume, &[&node, claim, class]),
+            Tie::Node(selected) => said.and(Detail::NodeSelected, &[claim, selected]),
+        }
+    }
+
+    /// The pods in a node's domain between which and the pod there is an anti-affinity.
+    fn describe_rivals(&self, said: Sentence, id: NodeId, key: &str) -> Sentence {
+        let (cluster, pod) = (self.cluster, self.template());
+        let domain = |id| node::get(cluster, id).labels.get(key);
+        let avoids = |own: &PodTemplate, other: &PodTemplate| {
+            own.anti_affinity.iter().any(|term: &PodTerm| term.topology_key == key && term.covers(cluster, own, other))
+        };
+        let rivals = self.names(&|other, on| domain(on) == domain(id) && (avoids(pod, other) || avoids(other, pod)));
+        if key != VOLUME {
+            return said.and(Detail::Collides, &[&node::get(cluster, id).name, &rivals]);
+        }
+        said.and(Detail::ClaimInUse, &[&distinct(pod.labels.keys().filter_map(|it| it.strip_prefix(VOLUME))), &rivals])
+    }
+
+    fn template(&self) -> &PodTemplate {
+        self.cluster.pod_template(self.pod.template)
+    }
+
+    fn mount(&self, reason: &Reason) -> Option<&Mount> {
+        let resource = match reason {
+            Reason::Insufficient { resource, .. } => Some(resource),
+            Reason::OtherNode { .. } => None,
+            _ => return None,
+        };
+        self.pod.traits.mounts.iter().find(|mount| mount.resource.as_ref() == resource)
+    }
+
+    fn names(&self, is_meant: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
+        let pods =
+            self.cluster.pods().filter(|(_, bound)| is_meant(self.cluster.pod_template(bound.template), bound.node));
+        distinct(pods.map(|(id, _)| short_key((self.name)(id))))
+    }
+}

@@ -1,0 +1,121 @@
+//! The pods of a snapshot: the importer's admission, then claims and host ports, which become resources of the nodes.
+
+use super::draft::Draft;
+use super::pod::{Spec, controller};
+use super::storage::Storage;
+use crate::detail::Detail;
+use crate::node;
+use crate::pod::{Phase, Pod, Traits, not_created};
+use crate::sentence::{Phrase, Sentence};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use switchyard_algorithms::kube::{Node, NodeId, Scheduler};
+use switchyard_base::yaml::ReadError;
+use switchyard_import::kubernetes::admission::{self, Admitted, Bound, Denial, Stage};
+use switchyard_import::kubernetes::object::Object;
+use switchyard_import::kubernetes::spec::{PORT, PORT_SHARES};
+use switchyard_import::kubernetes::value::invalid;
+
+/// The most resources, host ports and topologies of volumes together: the scheduler keeps each for every node.
+const RESOURCES_MAX: usize = 2_000;
+
+#[derive(Clone, Debug, Default)]
+pub struct Admission {
+    api_server: admission::Admission,
+    pub storage: Storage,
+    resources: BTreeSet<String>,
+}
+
+impl Admission {
+    /// Takes note of an object that pods refer to.
+    pub fn take(&mut self, object: &Object) -> Result<(), ReadError> {
+        if self.api_server.take(object)? { Ok(()) } else { self.storage.take(object) }
+    }
+
+    /// The pod of a spec, not yet bound.
+    pub fn admit(&mut self, scheduler: &mut Scheduler, spec: &Spec, stage: Stage) -> Result<Pod, ReadError> {
+        let Admitted { template, charge, unknown, denial } = self.api_server.admit(&spec.pod, stage);
+        let traits =
+            Traits { containers: spec.pod.amounts.names(), unchecked: spec.unchecked.clone(), ..Traits::default() };
+        let mut pod = Draft { spec, stage, template, traits, charge };
+        pod.spread_by_default();
+        unknown.iter().for_each(|(kind, name)| pod.lacks(kind, name));
+        let denial = denial.filter(|_| stage == Stage::New || spec.is_unsubmitted());
+        let mut hold = denial.map(sentence).or(pod.leave_to_others(scheduler.cluster()));
+        for claim in &spec.claims {
+            hold = hold.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
+        }
+        let Draft { mut template, traits, charge, .. } = pod;
+        template.overhead.extend(spec.pod.ports.clone());
+        let containers = template.containers.iter().chain(&template.init_containers);
+        self.register(containers.flat_map(|container| container.requests.keys()).chain(template.overhead.keys()))?;
+        Ok(Pod {
+            name: format!("{}/{}", template.namespace, spec.name),
+            workload: None,
+            controller: controller(&spec.owner),
+            ordinal: None,
+            template: scheduler.template(template).map_err(invalid)?,
+            bound: None,
+            nominated: None,
+            phase: Phase::Pending,
+            created: None,
+            startup: spec.startup,
+            grace: spec.grace,
+            tolerates_loss: spec.pod.tolerates_loss,
+            has_local_data: spec.has_local_data,
+            safe_to_evict: spec.safe_to_evict,
+            charge: Arc::new(charge),
+            traits: Arc::new(traits),
+            budgets: Vec::new(),
+            hold,
+            message: None,
+            replacement: None,
+        })
+    }
+
+    /// Counts the names of resources against their bound.
+    pub fn register<'a>(&mut self, names: impl Iterator<Item = &'a String>) -> Result<(), ReadError> {
+        for name in names {
+            if !self.resources.contains(name) {
+                self.resources.insert(name.clone());
+            }
+        }
+        match self.resources.len() > RESOURCES_MAX {
+            true => Err(ReadError::nowhere(Phrase::TooManyResources.with(&[&RESOURCES_MAX]).text)),
+            false => Ok(()),
+        }
+    }
+
+    /// Gives a node the ports and volumes that pods have asked for.
+    pub fn equip(&self, node: &mut Node) {
+        let ports = self.resources.iter().filter(|name| name.starts_with(PORT));
+        node.allocatable.extend(ports.map(|port| (port.clone(), PORT_SHARES)));
+        self.storage.equip(node);
+    }
+
+    pub fn equip_all(&self, scheduler: &mut Scheduler) {
+        let ids: Vec<NodeId> = scheduler.cluster().nodes().map(|(id, _)| id).collect();
+        for id in ids {
+            let mut node = node::get(scheduler.cluster(), id).clone();
+            self.equip(&mut node);
+            if node != *node::get(scheduler.cluster(), id) {
+                scheduler.update_node(id, node).expect("its name is the same, and the amounts are small");
+            }
+        }
+    }
+}
+
+fn sentence(denial: Denial) -> Sentence {
+    match denial {
+        Denial::NoSuchClass { kind, name } => not_created().and(Detail::NoSuchClass, &[&kind, &name]),
+        Denial::AboveLimit { who, request, limit } => not_created().and(Detail::AboveLimit, &[&who, &request, &limit]),
+        Denial::Range { range, who, bound, what } => {
+            let detail = match bound {
+                Bound::Min => Detail::BelowMinimum,
+                Bound::Max => Detail::AboveMaximum,
+                Bound::Ratio => Detail::AboveRatio,
+            };
+            not_created().and(detail, &[&range, &who, &what])
+        }
+    }
+}

@@ -1,0 +1,268 @@
+//! Assembly of a snapshot: pods on their nodes, under their workloads, budgets and quotas.
+
+use super::family::Family;
+use super::owner::{Model, Owner};
+use super::pod::{Spec, phase};
+use super::shape::{DO_NOT_DISRUPT, NO_SCALE_DOWN};
+use super::{Admission, Item, rules, status};
+use crate::detail::Detail;
+use crate::pod::{Controller, Phase, Pod};
+use crate::sentence::Phrase;
+use crate::snapshot::{Refusal, Snapshot};
+use std::collections::BTreeMap;
+use std::mem::take;
+use std::sync::Arc;
+use switchyard_algorithms::kube::{Labels, Profile, Scheduler, Search};
+use switchyard_base::yaml::{Node, ReadError};
+use switchyard_import::kubernetes::admission::Stage;
+use switchyard_import::kubernetes::object::{Key, Object};
+use switchyard_import::kubernetes::quota;
+use switchyard_import::kubernetes::value::{annotation, condition, holds, invalid, moment, number, own_labels, word};
+
+/// Four times what Kubernetes supports.
+const NODES_MAX: usize = 20_000;
+
+/// How far a pod without a node has come.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Unbound {
+    /// It is a manifest, which admission has yet to see.
+    Unsubmitted,
+    Waiting,
+    /// The cluster's scheduler has found no node for it.
+    Rejected,
+}
+
+struct Assembly {
+    snapshot: Snapshot,
+    /// The owners of ReplicaSets.
+    parents: BTreeMap<Key, Key>,
+    /// The place of each workload in `families`.
+    places: BTreeMap<Key, usize>,
+    /// The workloads, in the order of the snapshot's.
+    families: Vec<Family>,
+    /// The workloads that the files have as objects, until they join their pods.
+    owners: BTreeMap<Key, Owner>,
+    /// The pods without nodes.
+    unbound: Vec<(Pod, Unbound)>,
+    /// Pods on nodes that are not in the files.
+    strays: usize,
+    scoped_quotas: usize,
+    /// For each stage, the last spec that was admitted and its pod, without the pod's own name and time to start.
+    admitted: [Option<(Spec, Pod)>; 2],
+}
+
+pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
+    match items.iter().filter(|item| item.object.kind == "Node").count() {
+        0 => return Err(Phrase::NoNodes.with(&[]).into()),
+        1..=NODES_MAX => {}
+        _ => return Err(Phrase::TooManyNodes.with(&[&NODES_MAX]).into()),
+    }
+    // Questions place few pods of each template: an index would be built more often than used.
+    let profile = Profile { search: Search::Scan, remembered: 0, ..Profile::default() };
+    let snapshot = Snapshot {
+        scheduler: Scheduler::new(profile).expect("the weights are the defaults"),
+        pods: Vec::new(),
+        workloads: Vec::new(),
+        budgets: Vec::new(),
+        quotas: Vec::new(),
+        admission: Admission::default(),
+        protected: Vec::new(),
+        now: 0,
+        notes: Vec::new(),
+    };
+    let (parents, places, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+    let (families, unbound) = (Vec::new(), Vec::new());
+    let mut assembly = Assembly {
+        snapshot,
+        parents,
+        places,
+        families,
+        owners,
+        unbound,
+        strays: 0,
+        scoped_quotas: 0,
+        admitted: [None, None],
+    };
+    for pass in [Assembly::add_setting, Assembly::add_pod, Assembly::add_podless] {
+        items.iter().try_for_each(|item| item.read(|object| pass(&mut assembly, object)))?;
+    }
+    assembly.finish().map_err(|error| super::refusal(items[0].file, &error.into()))
+}
+
+impl Assembly {
+    /// All that pods refer to.
+    fn add_setting(&mut self, object: &Object) -> Result<(), ReadError> {
+        let (snapshot, node) = (&mut self.snapshot, object.node);
+        let heartbeat = condition(node, "Ready").and_then(|ready| moment(ready, &["lastHeartbeatTime"]));
+        snapshot.now = snapshot.now.max(heartbeat.max(moment(node, &["metadata", "creationTimestamp"])).unwrap_or(0));
+        let namespace = object.namespace()?;
+        if snapshot.cluster().namespace(&namespace).is_none() {
+            set_namespace(&mut snapshot.scheduler, namespace, Labels::new());
+        }
+        match object.kind.as_str() {
+            "Node" => {
+                let read = rules::node(object)?;
+                snapshot.admission.register(read.allocatable.keys())?;
+                let id = snapshot.scheduler.add_node(read).map_err(invalid)?;
+                if [NO_SCALE_DOWN, DO_NOT_DISRUPT].iter().any(|key| annotation(node, key) == Some("true")) {
+                    snapshot.protected.push(id);
+                }
+            }
+            "Namespace" => set_namespace(&mut snapshot.scheduler, object.name()?, own_labels(node)?),
+            "ReplicaSet" if object.owner()?.is_some() => self.parents.extend(Some(object.key()?).zip(object.owner()?)),
+            "Deployment" | "StatefulSet" | "ReplicaSet" | "ReplicationController" => {
+                self.owners.insert(object.key()?, Owner::of(object)?);
+            }
+            "PodDisruptionBudget" => snapshot.budgets.push(rules::budget(object)?),
+            "ResourceQuota" if quota::has_unknown_scopes(node) => self.scoped_quotas += 1,
+            "ResourceQuota" => snapshot.quotas.extend(quota::quotas(object)?),
+            _ => snapshot.admission.take(object)?,
+        }
+        Ok(())
+    }
+
+    fn add_pod(&mut self, object: &Object) -> Result<(), ReadError> {
+        let node = object.node;
+        if object.kind != "Pod" || matches!(word(node, &["status", "phase"]), Some("Succeeded" | "Failed")) {
+            return Ok(());
+        }
+        let Some(spec) = Spec::of(object)? else { return Ok(()) };
+        let (mut pod, on) = (self.existing(&spec, node)?, spec.pod.node_name.clone());
+        let is_unsubmitted = spec.is_unsubmitted();
+        let model = Model { spec, is_edited: number(node, &["metadata", "generation"]) > Some(1) };
+        pod.workload = self.owner(object)?.filter(|owner| owner.kind != "Node").map(|key| self.family(key));
+        let mut next = match pod.workload {
+            Some(place) => self.families[place].join(&pod, model),
+            None => Owner::default().replacement(&model, None),
+        };
+        // What keeps a pod from being ready may do the same to its replacement.
+        next.unchecked.extend((pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", next.name)));
+        pod.replacement = Some(Arc::new(self.admit(next, Stage::New)?));
+        match on.map(|name| self.snapshot.cluster().node_named(&name)) {
+            Some(Some(on)) => {
+                let start = moment(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
+                let id = self.snapshot.scheduler.bind(pod.template, on, start).map_err(invalid)?;
+                if pod.phase == Phase::Terminating {
+                    self.snapshot.scheduler.terminate(id);
+                }
+                self.snapshot.pods.push(Pod { bound: Some(id), nominated: None, hold: None, ..pod });
+            }
+            Some(None) => self.strays += 1,
+            None if pod.phase == Phase::Terminating => {}
+            None => {
+                let state = match condition(node, "PodScheduled") {
+                    Some(scheduled) if !holds(scheduled) => Unbound::Rejected,
+                    _ if is_unsubmitted => Unbound::Unsubmitted,
+                    _ => Unbound::Waiting,
+                };
+                self.unbound.push((Pod { phase: Phase::Pending, ..pod }, state));
+            }
+        }
+        Ok(())
+    }
+
+    /// A pod as it is, with its status.
+    fn existing(&mut self, spec: &Spec, node: &Node) -> Result<Pod, ReadError> {
+        let mut resized = spec.clone();
+        // Replicas on different nodes are admitted as one.
+        resized.pod.node_name = None;
+        resized.pod.amounts.resize(node)?;
+        let (pod, cluster) = (self.admit(resized, Stage::Existing)?, self.snapshot.cluster());
+        let ordinal = spec.name.rsplit_once('-').and_then(|(_, number)| number.parse().ok());
+        Ok(Pod {
+            ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
+            phase: phase(node),
+            created: moment(node, &["metadata", "creationTimestamp"]),
+            nominated: word(node, &["status", "nominatedNodeName"]).and_then(|it| cluster.node_named(it)),
+            message: condition(node, "PodScheduled").and_then(|it| word(it, &["message"])).map(str::to_owned),
+            ..pod
+        })
+    }
+
+    /// Replicas follow each other in a dump, and most are admitted as the one before was.
+    fn admit(&mut self, mut spec: Spec, stage: Stage) -> Result<Pod, ReadError> {
+        let Snapshot { admission, scheduler, .. } = &mut self.snapshot;
+        // What admission knows of claims and runtime classes depends on the pods that came before.
+        if !spec.claims.is_empty() || !spec.pod.runtime_class.is_empty() {
+            return admission.admit(scheduler, &spec, stage);
+        }
+        let (name, startup) =
+            (format!("{}/{}", spec.pod.template.namespace, take(&mut spec.name)), take(&mut spec.startup));
+        let pod = match &mut self.admitted[stage as usize] {
+            Some((last, pod)) if *last == spec => pod,
+            other => {
+                let pod = admission.admit(scheduler, &spec, stage)?;
+                &other.insert((spec, pod)).1
+            }
+        };
+        Ok(Pod { name, startup, ..pod.clone() })
+    }
+
+    /// A workload without pods. Each template is admitted here once, so that an error has its place.
+    fn add_podless(&mut self, object: &Object) -> Result<(), ReadError> {
+        let key = object.key()?;
+        if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {
+            self.family(key.clone());
+        }
+        match self.places.get(&key).and_then(|place| self.families[*place].owner.template.as_ref()) {
+            Some(template) => self.snapshot.admit_new(template).map(drop),
+            None => Ok(()),
+        }
+    }
+
+    fn owner(&self, pod: &Object) -> Result<Option<Key>, ReadError> {
+        let Some(owner) = pod.owner()? else { return Ok(None) };
+        Ok(self.parents.get(&owner).cloned().or_else(|| pod.deployment(&owner)).or(Some(owner)))
+    }
+
+    fn family(&mut self, key: Key) -> usize {
+        *self.places.entry(key).or_insert_with_key(|key| {
+            let owner = self.owners.remove(key).unwrap_or_default();
+            self.families.push(Family::new(key.clone(), owner));
+            self.families.len() - 1
+        })
+    }
+
+    fn finish(self) -> Result<Snapshot, ReadError> {
+        let (mut snapshot, mut rejected, mut unsubmitted) = (self.snapshot, Vec::new(), Vec::new());
+        for (pod, state) in self.unbound {
+            rejected.extend((state == Unbound::Rejected).then_some(snapshot.pods.len()));
+            unsubmitted.extend((state == Unbound::Unsubmitted).then_some(snapshot.pods.len()));
+            snapshot.pods.push(pod);
+        }
+        for family in &self.families {
+            let workload = family.workload(&mut snapshot)?;
+            snapshot.workloads.push(workload);
+        }
+        snapshot.admission.equip_all(&mut snapshot.scheduler);
+        status::select_budgets(&mut snapshot);
+        status::count_budgets(&mut snapshot);
+        status::count_quotas(&mut snapshot, &unsubmitted);
+        status::hold_unschedulable(&mut snapshot, &rejected);
+        let mut absent = 0_usize;
+        for (place, Family { owner, pods, .. }) in self.families.iter().enumerate() {
+            let fewer = snapshot.workloads[place].replicas.saturating_sub(*pods);
+            let is_short = fewer > 0 || owner.failure.is_some();
+            if is_short && !status::add_refused(&mut snapshot, place, owner.failure.as_deref()) {
+                absent = absent.saturating_add(fewer as usize);
+            }
+        }
+        let storage = &snapshot.admission.storage;
+        let notes = [
+            (Phrase::AbsentPods, absent),
+            (Phrase::StrayPods, self.strays),
+            (Phrase::UnknownClaims, storage.unknown.len()),
+            (Phrase::ScopedQuotas, self.scoped_quotas),
+            (Phrase::NoBudgets, usize::from(snapshot.budgets.is_empty())),
+        ];
+        let notes = notes.iter().filter(|(_, count)| *count > 0).map(|(phrase, count)| phrase.with(&[count]));
+        let limits = storage.has_drivers().then(|| Phrase::UnknownClaims.with(&[&0]).and(Detail::AttachLimits, &[]));
+        snapshot.notes = notes.chain(limits).collect();
+        Ok(snapshot)
+    }
+}
+
+fn set_namespace(scheduler: &mut Scheduler, name: String, mut labels: Labels) {
+    labels.insert("kubernetes.io/metadata.name".to_owned(), name.clone());
+    scheduler.set_namespace(name, Some(labels));
+}

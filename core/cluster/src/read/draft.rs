@@ -1,0 +1,77 @@
+//! A pod between admission and the scheduler: default spread constraints, gates, and what its claims count for in quotas.
+
+use super::pod::Spec;
+use crate::node::{HOSTNAME, ZONES};
+use crate::pod::{OWN_LABELS, REVISION, Traits};
+use crate::sentence::{Phrase, Sentence};
+use switchyard_algorithms::kube::{Cluster, PodTemplate, Quantities, Requirement, SpreadConstraint, WhenUnsatisfiable};
+use switchyard_import::kubernetes::admission::Stage;
+use switchyard_import::kubernetes::quota::Charge;
+
+/// The label of a namespace by which Pod Security Admission refuses pods.
+pub const SECURITY: &str = "pod-security.kubernetes.io/enforce";
+
+pub struct Draft<'a> {
+    pub spec: &'a Spec,
+    pub stage: Stage,
+    pub template: PodTemplate,
+    pub traits: Traits,
+    pub charge: Charge,
+}
+
+impl Draft<'_> {
+    /// Notes an object that the files lack, or a field that is not simulated.
+    pub fn lacks(&mut self, kind: &str, name: &str) {
+        self.traits.unchecked.push(format!("{kind} {name}").trim_end().to_owned());
+    }
+
+    /// The scheduler spreads the pods of a ReplicaSet or a StatefulSet that have no constraints of their own. The pod's labels
+    /// stand for its owner's selector.
+    pub fn spread_by_default(&mut self) {
+        let is_spread =
+            ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"].contains(&&*self.spec.owner);
+        if !is_spread || !self.template.spread.is_empty() || self.spec.pod.node_name.is_some() {
+            return;
+        }
+        let shared =
+            self.template.labels.iter().filter(|(key, _)| *key != REVISION && !OWN_LABELS.contains(&key.as_str()));
+        let selector = Some(shared.map(|(key, value)| Requirement::equals(key, value)).collect());
+        let soft = SpreadConstraint {
+            selector,
+            when_unsatisfiable: WhenUnsatisfiable::ScheduleAnyway,
+            match_label_keys: vec![REVISION.to_owned()],
+            optional: true,
+            ..SpreadConstraint::default()
+        };
+        let by = |key: &str, max_skew| SpreadConstraint { topology_key: key.to_owned(), max_skew, ..soft.clone() };
+        self.template.spread = vec![by(HOSTNAME, 3), by(ZONES[0], 5)];
+    }
+
+    /// What others than the default scheduler decide. A gate or another scheduler holds an existing pod; what they will do
+    /// with a new one is not known.
+    pub fn leave_to_others(&mut self, cluster: &Cluster) -> Option<Sentence> {
+        let spec = self.spec;
+        if self.stage == Stage::Existing {
+            let gated = spec.gate.as_ref().map(|gate| Phrase::Gated.with(&[gate]));
+            return gated.or_else(|| Some(Phrase::OtherScheduler.with(&[spec.pod.scheduler.as_ref()?])));
+        }
+        let security = cluster.namespace(&spec.pod.template.namespace).and_then(|labels| labels.get(SECURITY));
+        let security = security.filter(|level| *level != "privileged" && !spec.pod.was_admitted);
+        let fields = [("schedulingGates", spec.gate.as_ref()), ("schedulerName", spec.pod.scheduler.as_ref())];
+        for (field, value) in fields.into_iter().chain([(SECURITY, security)]) {
+            value.into_iter().for_each(|value| self.lacks(field, value));
+        }
+        None
+    }
+
+    /// A claim that is created with the pod counts in quotas.
+    pub fn charge_claim(&mut self, class: &str, size: i64) {
+        let amounts: &mut Quantities = &mut self.charge.amounts;
+        for prefix in [String::new(), format!("{class}.storageclass.storage.k8s.io/")] {
+            for (name, amount) in [("persistentvolumeclaims", 1), ("requests.storage", size)] {
+                let sum = amounts.entry(format!("{prefix}{name}")).or_default();
+                *sum = sum.saturating_add(amount);
+            }
+        }
+    }
+}

@@ -1,0 +1,240 @@
+//! The fields of objects that answers depend on. All others are skipped in large files, and are never shared.
+
+use Shape::{Fields, Image, Labels, Name, Plain, Quantities, Text};
+use switchyard_import::kubernetes::placement::{PREFERRED, REQUIRED};
+
+/// What a value holds. A list has the shape of its items.
+#[derive(Clone, Copy)]
+pub enum Shape {
+    /// A number, a moment, or a word of Kubernetes.
+    Plain,
+    /// A word that the cluster's owners chose.
+    Name,
+    /// A name with a tag, which is `latest` when it is left out.
+    Image,
+    /// Sentences, which may hold names anywhere.
+    Text,
+    /// Names by names.
+    Labels,
+    /// Amounts by the names of resources.
+    Quantities,
+    Fields(&'static [(&'static str, &'static Shape)]),
+}
+
+impl Shape {
+    /// The shape of a field; `None` for one that is not read.
+    pub fn field(self, key: &str) -> Option<Self> {
+        match self {
+            Fields(fields) => fields.iter().find(|(known, _)| *known == key).map(|(_, shape)| **shape),
+            Labels => Some(Name),
+            Quantities => Some(Plain),
+            Plain | Name | Image | Text => None,
+        }
+    }
+}
+
+pub const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+pub const NO_SCALE_DOWN: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+pub const DO_NOT_DISRUPT: &str = "karpenter.sh/do-not-disrupt";
+pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
+pub const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
+pub const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
+
+/// An object of any kind, or a list of objects: the kind may be the last field of a text.
+pub static OBJECT: Shape = Fields(&[
+    ("apiVersion", &Plain),
+    ("kind", &Plain),
+    ("items", &OBJECT),
+    ("metadata", &METADATA),
+    ("spec", &SPEC),
+    ("status", &STATUS),
+    ("value", &Plain),
+    ("globalDefault", &Plain),
+    ("preemptionPolicy", &Plain),
+    ("volumeBindingMode", &Plain),
+    ("provisioner", &Name),
+    ("allowedTopologies", &Fields(&[("matchLabelExpressions", &EXPRESSION)])),
+    ("overhead", &Fields(&[("podFixed", &Quantities)])),
+    ("scheduling", &Fields(&[("nodeSelector", &Labels), ("tolerations", &TAINT)])),
+]);
+
+static METADATA: Shape = Fields(&[
+    ("name", &Name),
+    ("generateName", &Name),
+    ("namespace", &Name),
+    ("labels", &Labels),
+    ("creationTimestamp", &Plain),
+    ("deletionTimestamp", &Plain),
+    ("generation", &Plain),
+    ("annotations", &ANNOTATIONS),
+    ("ownerReferences", &Fields(&[("kind", &Name), ("name", &Name), ("controller", &Plain)])),
+]);
+
+static ANNOTATIONS: Shape = Fields(&[
+    (SAFE_TO_EVICT, &Name),
+    (NO_SCALE_DOWN, &Name),
+    (DO_NOT_DISRUPT, &Name),
+    (SELECTED_NODE, &Name),
+    (BETA_CLASS, &Name),
+    (DEFAULT_CLASS, &Name),
+]);
+
+static SPEC: Shape = Fields(&[
+    // Pods.
+    ("containers", &CONTAINER),
+    ("initContainers", &CONTAINER),
+    ("resources", &RESOURCES),
+    ("overhead", &Quantities),
+    ("nodeName", &Name),
+    ("nodeSelector", &Labels),
+    ("tolerations", &TAINT),
+    ("topologySpreadConstraints", &SPREAD),
+    ("affinity", &Fields(&[("nodeAffinity", &AFFINITY), ("podAffinity", &AFFINITY), ("podAntiAffinity", &AFFINITY)])),
+    ("priority", &Plain),
+    ("priorityClassName", &Name),
+    ("preemptionPolicy", &Plain),
+    ("schedulerName", &Name),
+    ("schedulingGates", &Fields(&[("name", &Name)])),
+    ("terminationGracePeriodSeconds", &Plain),
+    ("runtimeClassName", &Name),
+    ("resourceClaims", &Fields(&[("name", &Name)])),
+    ("activeDeadlineSeconds", &Plain),
+    ("hostNetwork", &Plain),
+    ("volumes", &VOLUME),
+    // Nodes.
+    ("taints", &TAINT),
+    ("unschedulable", &Plain),
+    // Workloads.
+    ("replicas", &Plain),
+    ("template", &OBJECT),
+    ("strategy", &STRATEGY),
+    ("updateStrategy", &STRATEGY),
+    ("podManagementPolicy", &Plain),
+    ("ordinals", &Fields(&[("start", &Plain)])),
+    ("volumeClaimTemplates", &OBJECT),
+    // Disruption budgets.
+    ("selector", &SELECTOR),
+    ("minAvailable", &Plain),
+    ("maxUnavailable", &Plain),
+    ("unhealthyPodEvictionPolicy", &Plain),
+    // Quotas and limit ranges.
+    ("hard", &Quantities),
+    ("scopes", &Plain),
+    ("scopeSelector", &SELECTOR),
+    ("limits", &LIMIT),
+    // Volumes and their claims.
+    ("nodeAffinity", &Fields(&[("required", &TERM)])),
+    ("volumeName", &Name),
+    ("storageClassName", &Name),
+    ("accessModes", &Plain),
+    ("volumeMode", &Plain),
+    ("capacity", &Quantities),
+    ("claimRef", &Fields(&[("namespace", &Name), ("name", &Name)])),
+]);
+
+static STRATEGY: Shape = Fields(&[
+    ("type", &Plain),
+    ("rollingUpdate", &Fields(&[("maxSurge", &Plain), ("maxUnavailable", &Plain), ("partition", &Plain)])),
+]);
+
+static LIMIT: Shape = Fields(&[
+    ("type", &Plain),
+    ("default", &Quantities),
+    ("defaultRequest", &Quantities),
+    ("min", &Quantities),
+    ("max", &Quantities),
+    ("maxLimitRequestRatio", &Quantities),
+]);
+
+static STATUS: Shape = Fields(&[
+    ("phase", &Plain),
+    ("startTime", &Plain),
+    ("conditions", &CONDITION),
+    ("allocatable", &Quantities),
+    ("capacity", &Quantities),
+    ("images", &Fields(&[("names", &Image), ("sizeBytes", &Plain)])),
+    ("used", &Quantities),
+    ("nominatedNodeName", &Name),
+    ("resize", &Plain),
+    ("containerStatuses", &CONTAINER_STATUS),
+    ("initContainerStatuses", &CONTAINER_STATUS),
+    ("observedGeneration", &Plain),
+    ("replicas", &Plain),
+    ("updatedReplicas", &Plain),
+    ("updateRevision", &Name),
+    ("disruptionsAllowed", &Plain),
+]);
+
+static CONTAINER_STATUS: Shape = Fields(&[
+    ("name", &Name),
+    ("resources", &Fields(&[("requests", &Quantities)])),
+    ("allocatedResources", &Quantities),
+]);
+
+static CONDITION: Shape = Fields(&[
+    ("type", &Name),
+    ("status", &Plain),
+    ("reason", &Name),
+    ("message", &Text),
+    ("lastTransitionTime", &Plain),
+    ("lastHeartbeatTime", &Plain),
+]);
+
+static CONTAINER: Shape = Fields(&[
+    ("name", &Name),
+    ("image", &Image),
+    ("resources", &RESOURCES),
+    ("restartPolicy", &Plain),
+    ("ports", &Fields(&[("hostPort", &Plain), ("containerPort", &Plain), ("protocol", &Plain), ("hostIP", &Name)])),
+    ("readinessProbe", &Fields(&[("initialDelaySeconds", &Plain)])),
+]);
+
+static RESOURCES: Shape = Fields(&[("requests", &Quantities), ("limits", &Quantities)]);
+
+static VOLUME: Shape = Fields(&[
+    ("name", &Name),
+    ("ephemeral", &Fields(&[("volumeClaimTemplate", &OBJECT)])),
+    ("emptyDir", &Fields(&[("medium", &Plain)])),
+    ("hostPath", &Fields(&[])),
+    ("persistentVolumeClaim", &Fields(&[("claimName", &Name)])),
+]);
+
+static TAINT: Shape = Fields(&[
+    ("key", &Name),
+    ("value", &Name),
+    ("effect", &Plain),
+    ("operator", &Plain),
+    ("tolerationSeconds", &Plain),
+]);
+
+static AFFINITY: Shape = Fields(&[
+    (REQUIRED, &TERM),
+    (PREFERRED, &Fields(&[("weight", &Plain), ("preference", &SELECTOR), ("podAffinityTerm", &TERM)])),
+]);
+
+static TERM: Shape = Fields(&[
+    ("nodeSelectorTerms", &SELECTOR),
+    ("labelSelector", &SELECTOR),
+    ("namespaceSelector", &SELECTOR),
+    ("namespaces", &Name),
+    ("topologyKey", &Name),
+    ("matchLabelKeys", &Name),
+    ("mismatchLabelKeys", &Name),
+]);
+
+static SPREAD: Shape = Fields(&[
+    ("maxSkew", &Plain),
+    ("topologyKey", &Name),
+    ("whenUnsatisfiable", &Plain),
+    ("labelSelector", &SELECTOR),
+    ("minDomains", &Plain),
+    ("matchLabelKeys", &Name),
+    ("nodeAffinityPolicy", &Plain),
+    ("nodeTaintsPolicy", &Plain),
+]);
+
+static SELECTOR: Shape =
+    Fields(&[("matchLabels", &Labels), ("matchExpressions", &EXPRESSION), ("matchFields", &EXPRESSION)]);
+
+static EXPRESSION: Shape = Fields(&[("key", &Name), ("scopeName", &Plain), ("operator", &Plain), ("values", &Name)]);

@@ -1,0 +1,134 @@
+//! Statuses: those of budgets and quotas are counted anew, and all are compared with the cluster's own.
+//!
+//! Where the cluster reports an obstacle that the rest of the files does not explain, the cluster is right: its words become
+//! a hold on the pods that they concern.
+
+use crate::budget::Budget;
+use crate::detail::Detail;
+use crate::pod::{Controller, Phase, Pod, not_created};
+use crate::quota;
+use crate::sentence::{Phrase, Sentence};
+use crate::snapshot::Snapshot;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use switchyard_algorithms::kube::TemplateId;
+
+/// Tells each pod, present or to come, which budgets select it.
+pub fn select_budgets(snapshot: &mut Snapshot) {
+    let Snapshot { scheduler, pods, workloads, budgets, .. } = snapshot;
+    let mut by_namespace: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    budgets
+        .iter()
+        .enumerate()
+        .for_each(|(place, budget)| by_namespace.entry(&budget.namespace).or_default().push(place));
+    let mut by_template = BTreeMap::new();
+    let mut select = |pod: &mut Pod| {
+        let labels = &scheduler.cluster().pod_template(pod.template).labels;
+        let selects =
+            |place: &usize| budgets[*place].selector.as_ref().is_some_and(|selector| selector.matches(labels));
+        let near = by_namespace.get(pod.namespace()).into_iter().flatten().copied();
+        let selecting: &Vec<usize> = by_template.entry(pod.template).or_insert_with(|| near.filter(selects).collect());
+        pod.budgets.clone_from(selecting);
+    };
+    for pod in pods {
+        select(pod);
+        pod.replacement.iter_mut().for_each(|next| select(Arc::make_mut(next)));
+    }
+    workloads.iter_mut().flat_map(|workload| workload.later.iter_mut().chain([&mut workload.next])).for_each(select);
+}
+
+pub fn count_budgets(snapshot: &mut Snapshot) {
+    let (Snapshot { pods, workloads, budgets, .. }, mut counted) = (snapshot, BTreeSet::new());
+    for (pod, place) in pods.iter().flat_map(|pod| pod.budgets.iter().map(move |place| (pod, *place))) {
+        let budget = &mut budgets[place];
+        budget.healthy += i64::from(pod.phase == Phase::Ready);
+        if let Some(workload) = pod.workload.filter(|it| counted.insert((place, *it))).map(|it| &workloads[it]) {
+            budget.expected = budget.expected.saturating_add(workload.replicas as usize);
+            if ["/job/", "/daemonset/"].iter().any(|kind| workload.name.contains(kind)) {
+                budget.unscaled = Some(workload.name.clone());
+            }
+        }
+    }
+    budgets.iter_mut().for_each(Budget::heed_status);
+}
+
+/// `unsubmitted` are the ascending indices of the pods that quotas have yet to admit.
+pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
+    let Snapshot { pods, quotas, .. } = snapshot;
+    let existing = pods.iter().enumerate().filter(|(index, _)| unsubmitted.binary_search(index).is_err());
+    quota::count(quotas, existing.map(|(_, pod)| (&*pod.charge, 1)));
+    for index in unsubmitted {
+        let pod = &mut pods[*index];
+        if pod.hold.as_ref().is_some_and(|hold| hold.values.starts_with(&not_created().values)) {
+            continue;
+        }
+        match quota::hold(quotas, pod) {
+            None => quota::charge(quotas, &pod.charge, 1),
+            hold => pod.hold = hold,
+        }
+    }
+}
+
+/// Holds those of the pods with `PodScheduled=False` for which the files show room.
+pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
+    let room = |snapshot: &Snapshot, template| snapshot.scheduler.filter(template).filter(|it| it.1.is_empty()).count();
+    let mut explained: BTreeSet<TemplateId> = BTreeSet::new();
+    let mut known: Option<(TemplateId, usize)> = None;
+    for place in rejected {
+        let pod = &snapshot.pods[*place];
+        let template = pod.template;
+        if pod.hold.is_some() || explained.contains(&template) {
+            continue;
+        }
+        let is_first = known.is_none_or(|(last, _)| last != template);
+        if is_first {
+            let has_room = snapshot.scheduler.schedule(template).node.is_some();
+            known =
+                Some((template, if has_room { room(&snapshot.seen_by(&snapshot.pods[*place]), template) } else { 0 }));
+        }
+        let Some((_, nodes @ 1..)) = known else {
+            explained.insert(template);
+            continue;
+        };
+        let pod = &mut snapshot.pods[*place];
+        let words = pod.message.as_deref().unwrap_or("PodScheduled=False");
+        let hold = Phrase::FitsNow.with(&[&nodes]).and(Detail::ClusterSays, &[&words]);
+        pod.hold = Some(hold.clone());
+        // The pods of a StatefulSet or a DaemonSet differ in their volumes or their nodes.
+        match pod.workload.filter(|_| pod.controller == Controller::Replicated) {
+            Some(workload) if is_first => hold_workload(snapshot, workload, &hold),
+            _ => hold_replacement(pod, &hold),
+        }
+    }
+}
+
+/// Adds a pod that stands for those that a workload wants and does not get; false when nothing is known to refuse them.
+pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
+    let next = &snapshot.workloads[workload].next;
+    let over_quota = quota::hold(&snapshot.quotas, next);
+    let explained = next.hold.clone().filter(|hold| hold.phrase == Phrase::Gated).or(over_quota);
+    let (pod, message) = (next.clone(), failure.map(str::to_owned));
+    let hold = explained.or_else(|| {
+        let hold = not_created().and(Detail::ClusterSays, &[&failure?]);
+        snapshot.workloads[workload].next.hold = None;
+        hold_workload(snapshot, workload, &hold);
+        Some(hold)
+    });
+    let is_refused = hold.is_some();
+    snapshot.pods.extend(is_refused.then_some(Pod { hold, message, ..pod }));
+    is_refused
+}
+
+fn hold_workload(snapshot: &mut Snapshot, place: usize, hold: &Sentence) {
+    let workload = &mut snapshot.workloads[place];
+    for pod in workload.later.iter_mut().chain([&mut workload.next]) {
+        pod.hold.get_or_insert_with(|| hold.clone());
+    }
+    snapshot.pods.iter_mut().filter(|pod| pod.workload == Some(place)).for_each(|pod| hold_replacement(pod, hold));
+}
+
+fn hold_replacement(pod: &mut Pod, hold: &Sentence) {
+    if let Some(next) = &mut pod.replacement {
+        Arc::make_mut(next).hold.get_or_insert_with(|| hold.clone());
+    }
+}

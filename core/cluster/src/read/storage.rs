@@ -1,0 +1,209 @@
+//! Claims, volumes and storage classes: whether a claim holds its pod back, and to which nodes it ties it.
+//!
+//! The rules are those of the scheduler's plugins VolumeBinding, VolumeZone and VolumeRestrictions. Limits on attached volumes
+//! and storage capacity are left out.
+
+mod objects;
+
+pub use objects::{Claim, Wanted};
+
+use super::draft::Draft;
+use crate::detail::Detail;
+use crate::node::{self, HOSTNAME};
+use crate::pod::{Mount, Tie};
+use crate::resource::{PLENTY, VOLUME};
+use crate::sentence::{Phrase, Sentence};
+use objects::{Class, Volume};
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_algorithms::kube::{Cluster, Node, NodeTerm, PodTerm, Requirement};
+use switchyard_base::yaml::ReadError;
+use switchyard_import::kubernetes::admission::Stage;
+use switchyard_import::kubernetes::object::Object;
+
+/// Where a claim can get its volume: terms of which a node has to meet one, each with the number of volumes there.
+type Supply = Vec<(Vec<NodeTerm>, i64)>;
+
+#[derive(Clone, Debug, Default)]
+pub struct Storage {
+    /// By `namespace/name`.
+    claims: BTreeMap<String, Claim>,
+    volumes: BTreeMap<String, Volume>,
+    classes: Vec<Class>,
+    /// The supplies that are resources, each named by its place.
+    supplies: Vec<Supply>,
+    /// True when a claim is ReadWriteOncePod: then all nodes are one domain of the topology [`VOLUME`].
+    has_exclusive: bool,
+    /// Claims that pods name, whose volumes are not in the files.
+    pub unknown: BTreeSet<String>,
+}
+
+impl Storage {
+    /// Takes note of an object of one of these kinds.
+    pub fn take(&mut self, object: &Object) -> Result<(), ReadError> {
+        match object.kind.as_str() {
+            "PersistentVolumeClaim" => {
+                self.claims.insert(format!("{}/{}", object.namespace()?, object.name()?), Claim::of(object.node)?);
+            }
+            "PersistentVolume" => drop(self.volumes.insert(object.name()?, Volume::of(object.node)?)),
+            "StorageClass" => self.classes.push(Class::of(object)?),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    pub fn has_claim(&self, namespace: &str, name: &str) -> bool {
+        self.claims.contains_key(&format!("{namespace}/{name}"))
+    }
+
+    /// Whether drivers may have limits for the claims.
+    pub fn has_drivers(&self) -> bool {
+        !self.claims.is_empty() && self.classes.iter().any(|class| class.provisions)
+    }
+
+    /// Ties a pod to the nodes on which a claim has or gets a volume, or says why the claim holds the pod back.
+    pub fn mount(&mut self, cluster: &Cluster, pod: &mut Draft, wanted: &Wanted) -> Option<Sentence> {
+        let (name, key) = (&wanted.name, format!("{}/{}", pod.template.namespace, wanted.name));
+        let unbound = || Phrase::ClaimUnbound.with(&[name]);
+        let existing = self.claims.get(&key).filter(|_| !wanted.is_ephemeral || pod.stage == Stage::Existing);
+        let Some(claim) = existing.or(wanted.template.as_ref()).cloned() else {
+            // Files without any of these kinds were printed without them.
+            if pod.spec.was_bound || self.claims.is_empty() && self.volumes.is_empty() && self.classes.is_empty() {
+                pod.lacks("PersistentVolumeClaim", name);
+                self.unknown.insert(key);
+                return None;
+            }
+            return Some(unbound().and(Detail::ClaimMissing, &[name]));
+        };
+        if existing.is_none() {
+            pod.charge_claim(self.class_of(&claim), claim.size);
+        } else if claim.has_only("ReadWriteOncePod") {
+            self.exclude_others(pod, name);
+        } else if wanted.template.is_none() && (claim.has_only("ReadWriteOnce") || claim.volume.is_empty()) {
+            pod.traits.unshared.push(format!("PersistentVolumeClaim {name} ({})", claim.modes.join(", ")));
+        }
+        match self.volumes.get(&claim.volume) {
+            _ if claim.is_deleted => Some(unbound().and(Detail::ClaimDeleted, &[name])),
+            _ if claim.volume.is_empty() => self.bind(cluster, pod, wanted, &claim),
+            _ if !claim.is_bound => Some(unbound().and(Detail::VolumeNotBound, &[&claim.volume])),
+            Some(volume) => {
+                for terms in [volume.affinity.clone(), volume.zones.clone()].into_iter().flatten() {
+                    let tie = Tie::Volume { name: claim.volume.clone(), terms: node::terms(&terms) };
+                    self.confine(cluster, pod, (name, tie), vec![(terms, PLENTY)]);
+                }
+                None
+            }
+            None => {
+                pod.lacks("PersistentVolume", &claim.volume);
+                self.unknown.insert(key);
+                None
+            }
+        }
+    }
+
+    /// A claim without a class gets the default one.
+    fn class_of<'a>(&'a self, claim: &'a Claim) -> &'a str {
+        let default = || self.classes.iter().rfind(|class| class.is_default).map_or("", |class| &class.name);
+        claim.class.as_deref().unwrap_or_else(default)
+    }
+
+    /// A claim without a volume takes a free one that suits it, or has one provisioned.
+    fn bind(&mut self, cluster: &Cluster, pod: &mut Draft, wanted: &Wanted, claim: &Claim) -> Option<Sentence> {
+        let (name, class_name) = (&wanted.name, self.class_of(claim).to_owned());
+        let class = self.classes.iter().rfind(|class| class.name == class_name);
+        if self.classes.is_empty() && (!class_name.is_empty() || claim.class.is_none() && !claim.exists) {
+            pod.lacks("StorageClass", &class_name);
+            return None;
+        }
+        let supply = self.supply(&format!("{}/{name}", pod.template.namespace), claim, class, wanted);
+        if !class.is_some_and(|class| class.waits) {
+            // The volume controller binds it first, and where it puts the volume is not known before.
+            let unbound = Phrase::ClaimUnbound.with(&[name]);
+            return match class {
+                _ if !claim.exists && !supply.is_empty() => {
+                    pod.lacks("PersistentVolume", &format!("({name}, volumeBindingMode: Immediate)"));
+                    None
+                }
+                None if !class_name.is_empty() => Some(unbound.and(Detail::ClassMissing, &[&class_name])),
+                _ => Some(unbound),
+            };
+        }
+        // Each node counts the free volumes that it reaches, which is exact for local ones.
+        if supply.iter().all(|it| it.1 == 1) && supply.iter().any(|(terms, _)| !node::terms(terms).contains(HOSTNAME)) {
+            pod.traits.unshared.push(format!("PersistentVolume ({class_name})"));
+        }
+        if let Some(selected) = &claim.selected_node {
+            self.confine(
+                cluster,
+                pod,
+                (name, Tie::Node(selected.clone())),
+                vec![(vec![node::named(selected)], PLENTY)],
+            );
+        }
+        if !supply.contains(&(everywhere(), PLENTY)) {
+            self.confine(cluster, pod, (name, Tie::Class(class_name)), supply);
+        }
+        None
+    }
+
+    fn supply(&self, key: &str, claim: &Claim, class: Option<&Class>, wanted: &Wanted) -> Supply {
+        let reach = |volume: &Volume| volume.affinity.clone().unwrap_or_else(everywhere);
+        let suitable = || self.volumes.values().filter(|volume| volume.suits(claim, self.class_of(claim)));
+        if let Some(reserved) = suitable().find(|volume| volume.claim.as_deref() == Some(key)) {
+            return vec![(reach(reserved), PLENTY)];
+        }
+        // Pods that name one claim share its volume.
+        let each = if wanted.template.is_some() { 1 } else { PLENTY };
+        let free = suitable().filter(|volume| volume.claim.is_none() && claim.selected_node.is_none());
+        let provisioned = class.filter(|class| class.provisions).map(|class| class.topologies.clone());
+        let provisioned = provisioned.map(|terms| (if terms.is_empty() { everywhere() } else { terms }, PLENTY));
+        free.map(|volume| (reach(volume), each)).chain(provisioned).collect()
+    }
+
+    fn confine(&mut self, cluster: &Cluster, pod: &mut Draft, (claim, tie): (&str, Tie), supply: Supply) {
+        let known = self.supplies.iter().position(|known| *known == supply);
+        let mut nodes = cluster.nodes().filter(|(_, node)| offered(&supply, node) > 0);
+        // Local volumes would make a resource for every node. Unlike an affinity, a name leaves the domains of spreads alone.
+        if known.is_none()
+            && let (Some((_, only)), None) = (nodes.next(), nodes.next())
+            && pod.template.node_name.is_none()
+            && offered(&supply, only) == PLENTY
+            && offered(&supply, &node::twin(only)) == 0
+        {
+            pod.template.node_name = Some(only.name.clone());
+            return pod.traits.mounts.push(Mount { claim: claim.to_owned(), tie, resource: None });
+        }
+        let resource = format!("{VOLUME}{}", known.unwrap_or(self.supplies.len()));
+        *pod.template.overhead.entry(resource.clone()).or_default() += 1;
+        pod.traits.mounts.push(Mount { claim: claim.to_owned(), tie, resource: Some(resource) });
+        self.supplies.extend(known.is_none().then_some(supply));
+    }
+
+    /// ReadWriteOncePod is an anti-affinity between the pods of a claim, over all nodes.
+    fn exclude_others(&mut self, pod: &mut Draft, claim: &str) {
+        self.has_exclusive = true;
+        let label = format!("{VOLUME}{claim}");
+        let selector = Some([Requirement::equals(&label, "")].into_iter().collect());
+        pod.template.anti_affinity.push(PodTerm { selector, topology_key: VOLUME.to_owned(), ..PodTerm::default() });
+        pod.template.labels.insert(label, String::new());
+    }
+
+    /// Gives a node the volumes that it reaches.
+    pub fn equip(&self, node: &mut Node) {
+        node.allocatable.retain(|name, _| !name.starts_with(VOLUME));
+        for (place, supply) in self.supplies.iter().enumerate() {
+            let count = offered(supply, node);
+            node.allocatable.extend((count > 0).then(|| (format!("{VOLUME}{place}"), count)));
+        }
+        node.labels.extend(self.has_exclusive.then(|| (VOLUME.to_owned(), String::new())));
+    }
+}
+
+fn offered(supply: &Supply, node: &Node) -> i64 {
+    let reached = supply.iter().filter(|(terms, _)| terms.iter().any(|term| term.matches(node)));
+    reached.fold(0, |sum, (_, count)| PLENTY.min(sum + count))
+}
+
+/// No node has the empty name.
+fn everywhere() -> Vec<NodeTerm> {
+    vec![NodeTerm { fields: [Requirement::differs("metadata.name", "")].into_iter().collect(), ..NodeTerm::default() }]
+}

@@ -1,0 +1,183 @@
+//! The fields of PersistentVolumeClaims, PersistentVolumes and StorageClasses.
+
+use crate::node::{REGIONS, ZONES};
+use crate::read::shape::{BETA_CLASS, DEFAULT_CLASS, NO_PROVISIONER, SELECTED_NODE};
+use switchyard_algorithms::kube::{Labels, NodeTerm, Operator, Requirement, Selector};
+use switchyard_base::yaml::{Node, ReadError};
+use switchyard_import::kubernetes::object::Object;
+use switchyard_import::kubernetes::objects;
+use switchyard_import::kubernetes::placement::{node_terms, selector};
+use switchyard_import::kubernetes::value::{annotation, at, invalid, list, own_labels, quantities, word};
+use switchyard_import::tree::{need, read, text};
+
+/// A claim that a pod mounts.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Wanted {
+    pub name: String,
+    /// What a controller creates if the claim does not exist.
+    pub template: Option<Claim>,
+    /// True when each pod gets a new one.
+    pub is_ephemeral: bool,
+}
+
+impl Wanted {
+    /// `None` for a volume without a claim.
+    pub fn of(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
+        if let Some(template) = at(volume, &["ephemeral", "volumeClaimTemplate"]) {
+            let name = format!("{pod}-{}", word(volume, &["name"]).unwrap_or_default());
+            return Ok(Some(Self { name, template: Some(Claim::template(template)?), is_ephemeral: true }));
+        }
+        let name = at(volume, &["persistentVolumeClaim", "claimName"]).map(text).transpose()?;
+        Ok(name.map(|name| Self { name, template: None, is_ephemeral: false }))
+    }
+}
+
+/// A PersistentVolumeClaim, or the template of one.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Claim {
+    pub exists: bool,
+    /// Empty when it names none.
+    pub volume: String,
+    /// A claim may name a volume that it is not bound to, or that it has lost.
+    pub is_bound: bool,
+    pub is_deleted: bool,
+    /// `None` for the default class.
+    pub class: Option<String>,
+    /// The node for which the scheduler has ordered its volume.
+    pub selected_node: Option<String>,
+    pub size: i64,
+    pub modes: Vec<String>,
+    is_block: bool,
+    selector: Selector,
+}
+
+impl Claim {
+    pub fn of(node: &Node) -> Result<Self, ReadError> {
+        let size = read(node, "spec", |spec| read(spec, "resources", |it| quantities(it, "requests")))?.flatten();
+        Ok(Self {
+            exists: true,
+            volume: word(node, &["spec", "volumeName"]).unwrap_or_default().to_owned(),
+            is_bound: word(node, &["status", "phase"]).is_none_or(|phase| phase == "Bound"),
+            is_deleted: at(node, &["metadata", "deletionTimestamp"]).is_some(),
+            class: class(node).map(str::to_owned),
+            selected_node: annotation(node, SELECTED_NODE).map(str::to_owned),
+            size: size.and_then(|it| it.get("storage").copied()).unwrap_or(0),
+            modes: modes(node),
+            is_block: is_block(node),
+            selector: read(node, "spec", |spec| read(spec, "selector", selector))?.flatten().unwrap_or_default(),
+        })
+    }
+
+    /// The API server gives the templates of a StatefulSet the phase `Pending`, which says nothing.
+    pub fn template(node: &Node) -> Result<Self, ReadError> {
+        Ok(Self { exists: false, is_bound: true, ..Self::of(node)? })
+    }
+
+    pub fn has_only(&self, mode: &str) -> bool {
+        self.modes == [mode]
+    }
+}
+
+/// A PersistentVolume.
+#[derive(Clone, Debug)]
+pub struct Volume {
+    /// The nodes that reach it by its node affinity, and by its labels of zones and regions; `None` for all.
+    pub affinity: Option<Vec<NodeTerm>>,
+    pub zones: Option<Vec<NodeTerm>>,
+    /// The claim that has or has reserved it, as `namespace/name`.
+    pub claim: Option<String>,
+    is_available: bool,
+    class: String,
+    size: i64,
+    modes: Vec<String>,
+    is_block: bool,
+    labels: Labels,
+}
+
+impl Volume {
+    pub fn of(node: &Node) -> Result<Self, ReadError> {
+        let affinity = read(node, "spec", |spec| read(spec, "nodeAffinity", |it| read(it, "required", node_terms)))?;
+        let (labels, size) = (own_labels(node)?, read(node, "spec", |spec| quantities(spec, "capacity"))?);
+        let reserved = |key| word(node, &["spec", "claimRef", key]);
+        Ok(Self {
+            affinity: affinity.flatten().flatten(),
+            zones: zones(&labels),
+            claim: reserved("name").map(|name| format!("{}/{name}", reserved("namespace").unwrap_or("default"))),
+            is_available: word(node, &["status", "phase"]).is_none_or(|phase| phase == "Available")
+                && at(node, &["metadata", "deletionTimestamp"]).is_none(),
+            class: class(node).unwrap_or_default().to_owned(),
+            size: size.and_then(|it| it.get("storage").copied()).unwrap_or(0),
+            modes: modes(node),
+            is_block: is_block(node),
+            labels,
+        })
+    }
+
+    pub fn suits(&self, claim: &Claim, class: &str) -> bool {
+        self.is_available
+            && (self.class == class && self.size >= claim.size && self.is_block == claim.is_block)
+            && claim.modes.iter().all(|mode| self.modes.contains(mode))
+            && claim.selector.matches(&self.labels)
+    }
+}
+
+/// A StorageClass.
+#[derive(Clone, Debug)]
+pub struct Class {
+    pub name: String,
+    pub is_default: bool,
+    /// `WaitForFirstConsumer`.
+    pub waits: bool,
+    pub provisions: bool,
+    /// Where it provisions; none for everywhere.
+    pub topologies: Vec<NodeTerm>,
+}
+
+impl Class {
+    pub fn of(object: &Object) -> Result<Self, ReadError> {
+        let node = object.node;
+        let expression = |it: &Node| {
+            Requirement::new(need(it, "key", text)?, Operator::In, objects(it, "values", text)?).map_err(invalid)
+        };
+        let topology = |it: &Node| Ok(term(objects(it, "matchLabelExpressions", expression)?));
+        Ok(Self {
+            name: object.name()?,
+            is_default: annotation(node, DEFAULT_CLASS) == Some("true"),
+            waits: word(node, &["volumeBindingMode"]) == Some("WaitForFirstConsumer"),
+            provisions: word(node, &["provisioner"]) != Some(NO_PROVISIONER),
+            topologies: objects(node, "allowedTopologies", topology)?,
+        })
+    }
+}
+
+fn class<'n>(node: &'n Node) -> Option<&'n str> {
+    annotation(node, BETA_CLASS).or_else(|| word(node, &["spec", "storageClassName"]))
+}
+
+fn modes(node: &Node) -> Vec<String> {
+    list(node, &["spec", "accessModes"]).iter().filter_map(|mode| text(mode).ok()).collect()
+}
+
+fn is_block(node: &Node) -> bool {
+    word(node, &["spec", "volumeMode"]) == Some("Block")
+}
+
+fn term(requirements: Vec<Requirement>) -> NodeTerm {
+    NodeTerm { labels: requirements.into_iter().collect(), ..NodeTerm::default() }
+}
+
+/// `__` parts the zones in a label. A node may have the present key for the volume's older one, and a node without any of
+/// these labels reaches every volume.
+fn zones(labels: &Labels) -> Option<Vec<NodeTerm>> {
+    let (mut own, mut present, mut none) = (Vec::new(), Vec::new(), Vec::new());
+    for (key, newest) in [ZONES, REGIONS].iter().flat_map(|keys| keys.map(|key| (key, keys[0]))) {
+        none.extend(Requirement::new(key, Operator::DoesNotExist, Vec::new()));
+        let Some(values) = labels.get(key) else { continue };
+        let within = |key| Requirement::new(key, Operator::In, values.split("__").map(str::to_owned).collect());
+        own.extend(within(key));
+        present.extend(within(newest));
+    }
+    let mut terms = vec![term(own), term(present), term(none)];
+    terms.dedup();
+    Some(terms).filter(|terms| !terms[0].labels.is_empty())
+}

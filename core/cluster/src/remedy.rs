@@ -1,0 +1,253 @@
+//! The smallest changes that let a pending pod run. The rejections suggest each, and the scheduler confirms it on a copy of
+//! the cluster: a change of the pod through the whole [`Rollout`] that it causes.
+
+mod new_node;
+
+use super::budget::Budget;
+use super::detail::Detail;
+use super::gate::{self, Gate, Verdict, distinct, topology};
+use super::node;
+use super::pod::{Controller, Pod};
+use super::quota::{self, Quota};
+use super::resource::{MEBIBYTE, VOLUME, amount, is_bytes, is_real, named};
+use super::rollout::Rollout;
+use super::sentence::{Phrase, Sentence};
+use super::snapshot::Snapshot;
+use serde::{Deserialize, Serialize};
+use switchyard_algorithms::kube::{Container, NodeId, PodTemplate, Quantities, Reason, Scheduler, Taint, Toleration};
+use switchyard_base::order::Gather as _;
+
+/// The most candidates that are tried for one remedy.
+const TRIALS_MAX: usize = 12;
+/// The highest priority that a class of users can have.
+const PRIORITY_MAX: i32 = 1_000_000_000;
+
+/// A change that lets a pod run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Remedy {
+    /// What to do.
+    pub change: Sentence,
+    /// What else it touches.
+    pub effect: Sentence,
+    /// Where the pod then goes; `None` for a new node.
+    pub node: Option<String>,
+}
+
+/// In the order of what they touch: the pod alone, one node, the rules of its workload, other pods, the bill.
+pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<Remedy> {
+    let trial = Trial { snapshot, pod, template: snapshot.cluster().pod_template(pod.template), verdicts };
+    let mut remedies = vec![trial.request_less(), trial.uncordon(), trial.tolerate()];
+    // A daemon is of use on its own node only.
+    let is_free = pod.controller != Controller::Daemon;
+    if is_free {
+        remedies.extend([trial.drop_selector(), trial.allow_skew(), trial.relax_affinity()]);
+    }
+    remedies.extend([trial.preempt(), is_free.then(|| trial.add_node()).flatten()]);
+    remedies.into_iter().flatten().collect()
+}
+
+/// `None` when another line of a quota would refuse the pod as well.
+pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str) -> Option<Remedy> {
+    let needed = quota.used.saturating_add(quota.asked(&pod.charge)?);
+    let others: Vec<Quota> = quotas.iter().filter(|other| !std::ptr::eq(*other, quota)).cloned().collect();
+    quota::refusing(&others, &pod.charge).is_none().then(|| Remedy {
+        change: Phrase::RaiseQuota.with(&[&quota.resource, &quota.name, &at_least(&quota.resource, needed)]),
+        effect: Phrase::OneMorePod.with(&[]),
+        node: Some(node.to_owned()),
+    })
+}
+
+/// The preemption that is under way, if the pod fits on its nominated node once the victims are gone.
+pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
+    let ((node, victims), mut scheduler) = (snapshot.victims(pod)?, snapshot.scheduler.clone());
+    for victim in &victims {
+        scheduler.unbind(victim.bound?);
+    }
+    scheduler.filter(pod.template).find(|(id, rejections)| *id == node && rejections.is_empty())?;
+    let highest = victims.iter().map(|it| snapshot.cluster().pod_template(it.template).priority).max()?;
+    let names = distinct(victims.iter().map(|it| node::short_key(&it.name)));
+    Some(Remedy {
+        change: Phrase::Preempt.with(&[&names, &highest]).and(Detail::ByItself, &[&names]),
+        effect: Phrase::StopsPods.with(&[&victims.len()]),
+        node: Some(snapshot.node(node).name.clone()),
+    })
+}
+
+/// An amount that is needed: [`amount`] rounds bytes down.
+fn at_least(resource: &str, value: i64) -> String {
+    match is_bytes(resource) && (value % (256 * MEBIBYTE) != 0 || value >= 1 << 40) {
+        true => format!("{}Mi", value.unsigned_abs().div_ceil(MEBIBYTE as u64)),
+        false => amount(resource, value),
+    }
+}
+
+struct Trial<'a> {
+    snapshot: &'a Snapshot,
+    pod: &'a Pod,
+    template: &'a PodTemplate,
+    verdicts: &'a [Verdict],
+}
+
+impl<'a> Trial<'a> {
+    /// The remedy, if more pods run once a change of the template is rolled out.
+    fn confirm(&self, edit: &dyn Fn(&mut PodTemplate), change: Sentence, effect: Sentence) -> Option<Remedy> {
+        let (change, effect, node) = Rollout::new(self.snapshot, self.pod, edit).describe(change, effect)?;
+        Some(Remedy { change, effect, node: Some(self.snapshot.node(node).name.clone()) })
+    }
+
+    fn failing_only(&self, gate: Gate<'static>) -> impl Iterator<Item = &'a Verdict> + use<'a> {
+        self.verdicts.iter().filter(move |verdict| verdict.fails_only(|own| own == gate))
+    }
+
+    fn request_less(&self) -> Option<Remedy> {
+        let lacking = |verdict: &'a Verdict| {
+            verdict.rejections.iter().filter_map(|it| match &it.reason {
+                Reason::Insufficient { resource, asked, .. } => Some((resource, *asked, gate::free(&it.reason))),
+                _ => None,
+            })
+        };
+        let permille = |verdict| lacking(verdict).map(|(_, asked, free)| free * 1_000 / asked).min().unwrap_or(0);
+        let near = self.verdicts.iter().rev().filter(|verdict| verdict.fails_only(|gate| gate.resource().is_some()));
+        // With less than a tenth of its request it would be another pod.
+        let best = near.max_by_key(|verdict| permille(verdict)).filter(|verdict| permille(verdict) >= 100)?;
+        // A manifest states requests without the overhead.
+        let overhead = |name: &str| self.template.overhead.get(name).copied().unwrap_or(0);
+        let requests = self.snapshot.cluster().requests(self.pod.template).filter(|(name, _)| is_real(name));
+        let mut requests: Quantities = requests.map(|(name, asked)| (name.to_owned(), asked - overhead(name))).gather();
+        let (mut new, mut old) = (Vec::new(), Vec::new());
+        for (name, asked, free) in lacking(best) {
+            requests.insert(name.clone(), Some(free - overhead(name)).filter(|left| *left > 0)?);
+            new.push(named(name, free - overhead(name)));
+            old.push(named(name, asked - overhead(name)));
+        }
+        let edit = |pod: &mut PodTemplate| {
+            pod.containers = vec![Container { requests: requests.clone(), ..Container::default() }];
+            pod.init_containers.clear();
+        };
+        let change = Phrase::RequestLess.with(&[&new.join(", "), &old.join(", ")]);
+        let remedy = self.confirm(&edit, change, Phrase::TouchesNothing.with(&[]))?;
+        Some(Remedy {
+            effect: lacking(best).fold(remedy.effect, |said, (name, ..)| self.itemize(said, name)),
+            ..remedy
+        })
+    }
+
+    /// Adds which containers request a resource, if there are several, and its overhead.
+    fn itemize(&self, mut said: Sentence, resource: &str) -> Sentence {
+        let containers = self.template.containers.iter().chain(&self.template.init_containers);
+        let share = |(it, name): (&Container, &String)| {
+            Some(format!("{name} {}", named(resource, *it.requests.get(resource)?)))
+        };
+        let shares: Vec<String> = containers.zip(&self.pod.traits.containers).filter_map(share).collect();
+        if shares.len() > 1 {
+            said = said.and(Detail::Shares, &[&shares.join(", ").trim()]);
+        }
+        match self.template.overhead.get(resource) {
+            Some(overhead) => said.and(Detail::BesidesOverhead, &[&named(resource, *overhead)]),
+            None => said,
+        }
+    }
+
+    fn uncordon(&self) -> Option<Remedy> {
+        let cordoned = self.failing_only(Gate::Cordon).filter(|it| self.snapshot.node(it.node).unschedulable);
+        cordoned.take(TRIALS_MAX).find_map(|verdict| {
+            let mut scheduler = self.snapshot.scheduler.clone();
+            node::edit(&mut scheduler, verdict.node, node::uncordon);
+            let node = Some(self.snapshot.node(scheduler.schedule(self.pod.template).node?).name.clone());
+            let change = Phrase::Uncordon.with(&[&self.snapshot.node(verdict.node).name]);
+            Some(Remedy { change, effect: Phrase::OpensToAll.with(&[]), node })
+        })
+    }
+
+    fn tolerate(&self) -> Option<Remedy> {
+        let untolerated = |id: NodeId| node::untolerated(self.snapshot.node(id), self.template).collect::<Vec<_>>();
+        let candidates = self.failing_only(Gate::Taints).map(|verdict| (verdict.node, untolerated(verdict.node)));
+        let healthy = candidates.filter(|(_, taints)| !taints.iter().copied().any(node::is_condition));
+        let (_, taints) =
+            healthy.min_by_key(|(id, taints)| (node::is_control_plane(self.snapshot.node(*id)), taints.len()))?;
+        let toleration =
+            |it: &&Taint| Toleration { key: it.key.clone(), value: it.value.clone(), ..Toleration::default() };
+        let change = Phrase::Tolerate.with(&[&distinct(taints.iter().map(|taint| taint.key.as_str()))]);
+        let edit = |pod: &mut PodTemplate| pod.tolerations.extend(taints.iter().map(toleration));
+        self.confirm(&edit, change, Phrase::TakesReservedRoom.with(&[]))
+    }
+
+    fn drop_selector(&self) -> Option<Remedy> {
+        self.failing_only(Gate::Labels).next()?;
+        let (template, effect) = (self.template, || Phrase::OtherNodes.with(&[]));
+        let one = template.node_selector.iter().take(TRIALS_MAX).find_map(|(key, value)| {
+            self.confirm(&|pod| drop(pod.node_selector.remove(key)), Phrase::DropSelector.with(&[key, value]), effect())
+        });
+        one.or_else(|| {
+            template.node_affinity.required.as_ref()?;
+            self.confirm(&|pod| pod.node_affinity.required = None, Phrase::DropNodeAffinity.with(&[]), effect())
+        })
+    }
+
+    fn allow_skew(&self) -> Option<Remedy> {
+        let skews = self.failing_only(Gate::Spread).filter_map(|verdict| match &verdict.rejections[0].reason {
+            Reason::Skew { key, count, own, least, .. } => Some((count + own - least, key, count + own, *least)),
+            _ => None,
+        });
+        let (skew, key, most, least) = skews.min()?;
+        let edit = |pod: &mut PodTemplate| {
+            let constraints = pod.spread.iter_mut().filter(|it| it.topology_key == *key);
+            constraints.for_each(|it| it.max_skew = it.max_skew.max(skew as u32));
+        };
+        let key = topology(key);
+        self.confirm(&edit, Phrase::AllowSkew.with(&[&key, &skew]), Phrase::LessEven.with(&[&key, &most, &least]))
+    }
+
+    fn relax_affinity(&self) -> Option<Remedy> {
+        self.failing_only(Gate::Affinity).next()?;
+        let apart = self.template.affinity.first().and_then(|_| {
+            self.confirm(&|pod| pod.affinity.clear(), Phrase::DropAffinity.with(&[]), Phrase::FartherApart.with(&[]))
+        });
+        apart.or_else(|| {
+            self.template.anti_affinity.first()?;
+            let edit = |pod: &mut PodTemplate| pod.anti_affinity.retain(|term| term.topology_key == VOLUME);
+            self.confirm(&edit, Phrase::DropAntiAffinity.with(&[]), Phrase::FailTogether.with(&[]))
+        })
+    }
+
+    /// A scheduler in which the other replicas have the highest priority too: a pod that preempted its sibling would leave
+    /// the sibling pending.
+    fn with_raised_siblings(&self) -> Option<Scheduler> {
+        let mut scheduler = self.snapshot.scheduler.clone();
+        for id in self.snapshot.replicas(self.pod).filter_map(|sibling| sibling.bound) {
+            let bound = scheduler.unbind(id)?;
+            let raised =
+                PodTemplate { priority: PRIORITY_MAX, ..scheduler.cluster().pod_template(bound.template).clone() };
+            let template = scheduler.template(raised).ok()?;
+            scheduler.bind(template, bound.node, bound.start).ok()?;
+        }
+        Some(scheduler)
+    }
+
+    /// Preemption chooses the victims of the lowest priority, so one trial at the highest priority finds the least that does.
+    fn preempt(&self) -> Option<Remedy> {
+        let (snapshot, own) = (self.snapshot, self.template.priority);
+        let budgets: Vec<_> = snapshot.budgets.iter().map(Budget::for_scheduler).collect();
+        let attempt = |mut scheduler: Scheduler, priority| {
+            let template = scheduler.template(PodTemplate { never_preempts: false, priority, ..self.template.clone() });
+            scheduler.preempt(template.ok()?, &budgets)
+        };
+        let found =
+            attempt(snapshot.scheduler.clone(), own).or_else(|| attempt(self.with_raised_siblings()?, PRIORITY_MAX))?;
+        let victims: Vec<&Pod> = found.victims.iter().map(|id| &snapshot.pods[id.0 as usize]).collect();
+        let highest = victims.iter().map(|pod| snapshot.cluster().pod_template(pod.template).priority).max()?;
+        let names = distinct(victims.iter().map(|pod| node::short_key(&pod.name)));
+        let effect = if found.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
+        let (effect, node) = (effect.with(&[&victims.len()]), Some(snapshot.node(found.node).name.clone()));
+        if highest >= own {
+            let edit = |pod: &mut PodTemplate| (pod.priority, pod.never_preempts) = (highest + 1, false);
+            let remedy = self.confirm(&edit, Phrase::RaisePriority.with(&[&names, &highest]), effect)?;
+            return Some(Remedy { node, ..remedy });
+        }
+        let change = match Phrase::Preempt.with(&[&names, &highest]) {
+            change if self.template.never_preempts => change.and(Detail::MayNotPreempt, &[]),
+            change => change.and(Detail::ByItself, &[&names]),
+        };
+        Some(Remedy { change, effect, node })
+    }
+}

@@ -1,0 +1,182 @@
+//! Repacking (consolidation): the nodes that can be emptied, move by move.
+//!
+//! The least used node is tried first. It is freed if each of its pods may be evicted and passes the filters elsewhere,
+//! the largest pod first, each onto the fullest node. A node that has received a pod stays, so no pod moves twice. A move
+//! begins when the one before is ready, so a budget never has more than one pod missing. This is a heuristic: an optimal
+//! packing may free more.
+
+use super::budget;
+use super::node;
+use super::pod::{Controller, Phase, Pod};
+use super::quota;
+use super::resource::{CPU, MEMORY, named};
+use super::sentence::{Phrase, Sentence, span};
+use super::snapshot::Snapshot;
+use super::what_if::Move;
+use serde::{Deserialize, Serialize};
+use switchyard_algorithms::kube::{NodeId, Plugin, Profile, Scheduler, Strategy};
+use switchyard_base::order;
+
+/// What a repacking frees.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Repack {
+    /// The result in words.
+    pub summary: Sentence,
+    /// The nodes that become empty, in the order of their moves.
+    pub freed: Vec<Freed>,
+    /// The nodes that were tried and stay.
+    pub kept: Vec<Kept>,
+}
+
+/// A node that becomes empty.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Freed {
+    /// Its name.
+    pub node: String,
+    /// The moves that empty it.
+    pub moves: Vec<Move>,
+}
+
+/// A node that cannot be emptied.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Kept {
+    /// Its name.
+    pub node: String,
+    /// The pod that holds it, if one does.
+    pub pod: Option<String>,
+    /// Why.
+    pub cause: Sentence,
+}
+
+/// Why a node stays, and the pod that holds it if one does.
+type Hold<'a> = (Option<&'a Pod>, Sentence);
+
+impl Snapshot {
+    /// Which nodes can be emptied within the disruption budgets, and by which moves.
+    #[must_use]
+    pub fn repack(&self) -> Repack {
+        let weights = vec![(Plugin::NodeResourcesFit, 1)];
+        let profile = Profile { strategy: Strategy::MostAllocated, weights, ..self.scheduler.profile().clone() };
+        let mut scheduler = self.scheduler.with_profile(profile).expect("the weight is in its range");
+        let mut nodes: Vec<NodeId> = self.cluster().nodes().map(|(id, _)| id).collect();
+        order::sort_by_key(&mut nodes, |id| {
+            let used = self.share(*id, |resource| self.cluster().requested(*id, resource));
+            (self.movers(*id).next().map_or(0, |_| used + 1), 0)
+        });
+        let (mut freed, mut kept, mut has_received) = (Vec::new(), Vec::new(), vec![false; nodes.len()]);
+        let (mut now, mut sizes) = (0, [0_i64; 2]);
+        for id in nodes {
+            if has_received[id.0 as usize] {
+                continue;
+            }
+            let node = self.node(id);
+            match self.may_empty(id).and_then(|()| self.empty(&mut scheduler, id)) {
+                Err((pod, cause)) => {
+                    kept.push(Kept { node: node.name.clone(), pod: pod.map(|pod| pod.name.clone()), cause })
+                }
+                Ok(placed) => {
+                    let step = |(pod, to): (&Pod, NodeId)| {
+                        has_received[to.0 as usize] = true;
+                        let (down, bound) = (now, now + u64::from(pod.grace));
+                        now = bound + u64::from(pod.startup);
+                        let (from, to) = (Some(node.name.clone()), self.node(to).name.clone());
+                        Move { pod: pod.name.clone(), from, to, down, bound, ready: now, note: None }
+                    };
+                    freed.push(Freed { node: node.name.clone(), moves: placed.into_iter().map(step).collect() });
+                    sizes = [(0, CPU), (1, MEMORY)]
+                        .map(|(at, name)| sizes[at].saturating_add(node::allocatable(node, name)));
+                }
+            }
+        }
+        let moves: usize = freed.iter().map(|freed| freed.moves.len()).sum();
+        let phrase = match (freed.len(), moves) {
+            (0, _) => Phrase::FreesNothing,
+            (_, 0) => Phrase::EmptyAlready,
+            _ => Phrase::Frees,
+        };
+        let summary = phrase.with(&[
+            &freed.len(),
+            &has_received.len(),
+            &named(CPU, sizes[0]),
+            &named(MEMORY, sizes[1]),
+            &moves,
+            &span(now),
+        ]);
+        let emptied = freed.iter().filter_map(|freed| self.cluster().node_named(&freed.node));
+        let moved =
+            emptied.flat_map(|id| self.movers(id)).filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
+        let unchecked: Vec<&str> =
+            moved.flat_map(|(next, place)| next.unchecked(self.workloads[place].sharers())).collect();
+        Repack { summary: summary.unless(&unchecked), freed, kept }
+    }
+
+    /// The larger of the shares of a node's cpu and memory, in millionths.
+    fn share(&self, id: NodeId, of: impl Fn(&str) -> i64) -> u64 {
+        let share = |resource| of(resource) as f64 / node::allocatable(self.node(id), resource).max(1) as f64;
+        (share(CPU).max(share(MEMORY)).min(1e6) * 1e6) as u64
+    }
+
+    fn movers(&self, id: NodeId) -> impl Iterator<Item = &Pod> {
+        self.pods_on(id).filter(|pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating)
+    }
+
+    /// What holds a node for the cluster autoscaler holds it here.
+    fn may_empty(&self, id: NodeId) -> Result<(), Hold<'_>> {
+        if node::is_control_plane(self.node(id)) {
+            return Err((None, Phrase::ControlPlane.with(&[])));
+        }
+        if self.protected.contains(&id) {
+            return Err((None, Phrase::Annotated.with(&[])));
+        }
+        self.movers(id).try_for_each(|pod| {
+            let cause = match pod.safe_to_evict {
+                Some(false) => Phrase::Annotated.with(&[]),
+                _ if pod.controller == Controller::None => Phrase::NoController.with(&[]),
+                None if pod.has_local_data => Phrase::HasLocalData.with(&[]),
+                _ if !budget::allow(&self.budgets, pod) => budget::refusal(&self.budgets, pod),
+                _ => return self.refusal_of_replacement(pod).map_or(Ok(()), |cause| Err((Some(pod), cause))),
+            };
+            Err((Some(pod), cause))
+        })
+    }
+
+    /// Why the pod that follows an evicted one is not created, or not tried.
+    fn refusal_of_replacement(&self, pod: &Pod) -> Option<Sentence> {
+        let next = pod.replica();
+        let mut quotas: Vec<_> = self.quotas.iter().filter(|it| it.namespace == pod.namespace()).cloned().collect();
+        quota::charge(&mut quotas, &pod.charge, -1);
+        quota::hold(&quotas, &next).or(next.hold)
+    }
+
+    /// Moves all pods of a node and leaves it cordoned, or changes nothing.
+    fn empty(&self, scheduler: &mut Scheduler, id: NodeId) -> Result<Vec<(&Pod, NodeId)>, Hold<'_>> {
+        let mut movers: Vec<&Pod> = self.movers(id).collect();
+        order::sort_by_key(&mut movers, |pod| {
+            let asked = |resource: &str| {
+                self.cluster().requests(pod.template).find(|(name, _)| *name == resource).map_or(0, |it| it.1)
+            };
+            (!self.share(id, asked), 0)
+        });
+        node::edit(scheduler, id, node::cordon);
+        let (mut placed, mut ids) = (Vec::new(), Vec::new());
+        for pod in &movers {
+            scheduler.unbind(pod.bound.expect("it is on the node"));
+            let next = pod.replica().template;
+            // A pod that tolerates every taint is not kept from the node by its cordon.
+            let Some(to) = scheduler.schedule(next).node.filter(|to| *to != id) else {
+                for moved in ids {
+                    scheduler.unbind(moved);
+                }
+                for pod in &movers[..=placed.len()] {
+                    scheduler.bind(pod.template, id, 0).expect("it was there");
+                }
+                scheduler.update_node(id, self.node(id).clone()).expect("it was so");
+                return Err((Some(pod), Phrase::FitsNowhereElse.with(&[])));
+            };
+            ids.push(scheduler.bind(next, to, 0).expect("the node has room for it"));
+            placed.push((*pod, to));
+        }
+        node::edit(scheduler, id, |node| node.pods_max = Some(0));
+        Ok(placed)
+    }
+}

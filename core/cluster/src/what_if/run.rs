@@ -1,0 +1,326 @@
+//! The controllers of a cluster and its scheduler, second by second, until nothing is left to happen.
+//!
+//! A deleted pod holds its room and its quota for its whole grace period. Its replacement takes as long to become ready as it
+//! did. Controllers and the scheduler take no time. A run ends: a drain evicts each pod once, and preemption only moves pods
+//! of ever lower priority.
+
+mod changes;
+mod report;
+
+pub use report::Doubts;
+
+use super::queue::Queue;
+use super::{Move, SetbackKind};
+use crate::budget::{self, Budget};
+use crate::node;
+use crate::pod::{Controller, Phase, Pod};
+use crate::quota::{self, Quota};
+use crate::sentence::{Phrase, Sentence};
+use crate::snapshot::Snapshot;
+use report::Availability;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BinaryHeap};
+use switchyard_algorithms::kube::{NodeId, Scheduler, TemplateId};
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Event {
+    Gone(usize),
+    Ready(usize),
+    /// A pod's toleration of its unreachable node runs out.
+    Expired(usize),
+    /// A node has restarted.
+    Back(NodeId),
+}
+
+/// A pod with what the run knows of it.
+struct Tracked {
+    pod: Pod,
+    /// The node of the pod that it replaces, and since when that has not served.
+    from: Option<(NodeId, u64)>,
+    note: Option<Sentence>,
+    /// When its deletion ends.
+    gone: u64,
+    /// The pod that its controller creates when it is gone.
+    successor: Option<usize>,
+    /// True on a node that does not answer: no kubelet starts it or confirms its end.
+    is_cut_off: bool,
+}
+
+pub struct Run<'a> {
+    snapshot: &'a Snapshot,
+    scheduler: Scheduler,
+    /// The snapshot's pods at their places, then those that the run creates.
+    pods: Vec<Tracked>,
+    /// The place in `pods` of each of the scheduler's pods.
+    places: Vec<usize>,
+    budgets: Vec<Budget>,
+    quotas: Vec<Quota>,
+    /// No pod has a lower priority: a pod of this one has no victims.
+    lowest: i32,
+    now: u64,
+    events: BinaryHeap<Reverse<(u64, Event)>>,
+    /// Pods that a drain has yet to evict.
+    evicting: Vec<usize>,
+    /// Pods that wait for admission, for their claims, or for their turn in a StatefulSet.
+    uncreated: Vec<usize>,
+    /// For each workload that is `OrderedReady`, the ordinals without a ready pod, each with its last pod.
+    unready: Vec<BTreeMap<u32, usize>>,
+    /// The nodes that are being drained.
+    draining: Vec<NodeId>,
+    doubts: Doubts,
+    queue: Queue,
+    moves: Vec<Move>,
+    setbacks: Vec<(SetbackKind, usize, Sentence)>,
+    availability: Availability,
+}
+
+impl<'a> Run<'a> {
+    pub fn new(snapshot: &'a Snapshot) -> Self {
+        let cluster = snapshot.cluster();
+        let priorities = snapshot.pods.iter().map(|pod| cluster.pod_template(pod.template).priority);
+        let mut run = Self {
+            snapshot,
+            scheduler: snapshot.scheduler.clone(),
+            pods: Vec::new(),
+            places: (0..snapshot.bound().count()).collect(),
+            budgets: snapshot.budgets.clone(),
+            quotas: snapshot.quotas.clone(),
+            lowest: priorities.min().unwrap_or(i32::MAX),
+            now: 0,
+            events: BinaryHeap::new(),
+            evicting: Vec::new(),
+            uncreated: Vec::new(),
+            unready: vec![BTreeMap::new(); snapshot.workloads.len()],
+            draining: Vec::new(),
+            doubts: Doubts::default(),
+            queue: Queue::default(),
+            moves: Vec::new(),
+            setbacks: Vec::new(),
+            availability: Availability::of(snapshot),
+        };
+        for pod in &snapshot.pods {
+            let place = run.track(pod.clone());
+            if pod.is_unscheduled() && pod.hold.is_none() {
+                run.queue.push(cluster, pod.template, place);
+            } else if pod.phase == Phase::Terminating {
+                run.events.push(Reverse((0, Event::Gone(place))));
+            }
+        }
+        run
+    }
+
+    fn track(&mut self, pod: Pod) -> usize {
+        self.pods.push(Tracked { pod, from: None, note: None, gone: 0, successor: None, is_cut_off: false });
+        let place = self.pods.len() - 1;
+        if self.pods[place].pod.phase != Phase::Terminating {
+            self.note_readiness(place);
+        }
+        place
+    }
+
+    fn note_readiness(&mut self, place: usize) {
+        let pod = &self.pods[place].pod;
+        let workload = pod.workload.filter(|workload| self.snapshot.workloads[*workload].is_ordered);
+        if let Some((workload, ordinal)) = workload.zip(pod.ordinal) {
+            match pod.phase {
+                Phase::Ready => self.unready[workload].remove(&ordinal),
+                _ => self.unready[workload].insert(ordinal, place),
+            };
+        }
+    }
+
+    /// The pod that has to be ready before this one is created.
+    fn ahead_of(&self, pod: &Pod) -> Option<&Pod> {
+        let (ordinal, place) = self.unready[pod.workload?].first_key_value()?;
+        (Some(*ordinal) < pod.ordinal).then(|| &self.pods[*place].pod)
+    }
+
+    /// Lets time pass until `is_done`; false when nothing is left to happen before.
+    fn advance(&mut self, is_done: &dyn Fn(&Self) -> bool) -> bool {
+        loop {
+            while let Some(Reverse((_, event))) = self.events.peek().copied().filter(|next| next.0.0 <= self.now) {
+                self.events.pop();
+                self.on_event(event);
+            }
+            self.evict();
+            self.schedule();
+            if is_done(self) {
+                return true;
+            }
+            let Some(Reverse((next, _))) = self.events.peek() else { return false };
+            self.now = *next;
+        }
+    }
+
+    fn on_event(&mut self, event: Event) {
+        match event {
+            Event::Ready(place) if self.pods[place].pod.phase == Phase::Pending => self.set_phase(place, Phase::Ready),
+            Event::Ready(_) => {}
+            Event::Expired(place) => self.replace(place, None),
+            Event::Back(node) => self.on_back(node),
+            Event::Gone(place) => {
+                let tracked = &mut self.pods[place];
+                quota::charge(&mut self.quotas, &tracked.pod.charge, -1);
+                self.uncreated.extend(tracked.successor.take());
+                let is_confirmed = !tracked.is_cut_off;
+                if let Some(bound) =
+                    tracked.pod.bound.take_if(|_| is_confirmed).and_then(|id| self.scheduler.unbind(id))
+                {
+                    self.queue.on_pod(self.scheduler.cluster(), bound.template);
+                    self.queue.on_room(self.scheduler.cluster(), bound.node);
+                }
+            }
+        }
+    }
+
+    fn set_phase(&mut self, place: usize, phase: Phase) {
+        let pod = &mut self.pods[place].pod;
+        let change = isize::from(phase == Phase::Ready) - isize::from(pod.phase == Phase::Ready);
+        pod.phase = phase;
+        pod.budgets.iter().for_each(|budget| self.budgets[*budget].healthy += change as i64);
+        self.availability.count(self.now, pod, change);
+        self.note_readiness(place);
+    }
+
+    fn evict(&mut self) {
+        for place in std::mem::take(&mut self.evicting) {
+            let Tracked { pod, note, .. } = &mut self.pods[place];
+            if budget::allow(&self.budgets, pod) {
+                let note = note.take();
+                self.replace(place, note);
+            } else {
+                note.get_or_insert_with(|| Phrase::WaitedForBudget.with(&[&self.budgets[pod.budgets[0]].name]));
+                self.evicting.push(place);
+            }
+        }
+    }
+
+    fn delete(&mut self, place: usize) {
+        self.set_phase(place, Phase::Terminating);
+        let Tracked { pod, gone, .. } = &mut self.pods[place];
+        *gone = self.now;
+        if let Some(id) = pod.bound {
+            *gone += u64::from(pod.grace);
+            self.scheduler.terminate(id);
+            self.queue.on_pod(self.scheduler.cluster(), pod.template);
+        }
+        self.events.push(Reverse((*gone, Event::Gone(place))));
+    }
+
+    /// Deletes a bound pod, and lets its controller replace it.
+    fn replace(&mut self, place: usize, note: Option<Sentence>) {
+        let Tracked { ref pod, is_cut_off, .. } = self.pods[place];
+        let bound =
+            pod.bound.filter(|_| pod.phase != Phase::Terminating).and_then(|id| self.scheduler.cluster().pod(id));
+        let Some(node) = bound.map(|bound| bound.node) else { return };
+        let mut next = pod.replica();
+        self.delete(place);
+        let controller = next.controller;
+        match controller {
+            Controller::None => return self.setbacks.push((SetbackKind::Lost, place, Phrase::NoController.with(&[]))),
+            Controller::Stateful if is_cut_off => {
+                return self.setbacks.push((SetbackKind::Lost, place, Phrase::StatefulWaits.with(&[])));
+            }
+            Controller::Daemon => next.template = self.pinned(next.template, node),
+            Controller::Stateful | Controller::Replicated => {}
+        }
+        let note = note.or_else(|| next.has_local_data.then(|| Phrase::LosesLocalData.with(&[])));
+        let next = self.track(next);
+        self.pods[next].from = Some((node, if is_cut_off { 0 } else { self.now }));
+        self.pods[next].note = note;
+        match controller {
+            Controller::Replicated => self.uncreated.push(next),
+            _ => self.pods[place].successor = Some(next),
+        }
+    }
+
+    /// The template of a daemon on one node.
+    fn pinned(&mut self, template: TemplateId, node: NodeId) -> TemplateId {
+        let mut pod = self.scheduler.cluster().pod_template(template).clone();
+        pod.node_affinity.required = Some(vec![node::named(&self.snapshot.node(node).name)]);
+        self.scheduler.template(pod).expect("a name makes no template invalid")
+    }
+
+    fn create(&mut self) {
+        for place in std::mem::take(&mut self.uncreated) {
+            let pod = &self.pods[place].pod;
+            if self.ahead_of(pod).is_some()
+                || pod.hold.is_some()
+                || quota::refusing(&self.quotas, &pod.charge).is_some()
+            {
+                self.uncreated.push(place);
+            } else {
+                quota::charge(&mut self.quotas, &pod.charge, 1);
+                self.queue.push(self.scheduler.cluster(), pod.template, place);
+            }
+        }
+    }
+
+    fn schedule(&mut self) {
+        self.create();
+        while let Some((template, place)) = self.queue.next() {
+            if self.pods[place].pod.phase == Phase::Terminating {
+                self.queue.done(self.scheduler.cluster(), template);
+                continue;
+            }
+            let free = self.scheduler.schedule(template).node.map(|node| (node, self.now));
+            let Some((node, at)) = free.or_else(|| self.preempt(place)) else {
+                self.queue.park(self.scheduler.cluster(), template);
+                continue;
+            };
+            self.queue.done(self.scheduler.cluster(), template);
+            self.bind(place, node, at);
+            if free.is_none() {
+                self.create();
+            }
+        }
+    }
+
+    /// Deletes the victims of a pod: its node, and when they are gone.
+    fn preempt(&mut self, place: usize) -> Option<(NodeId, u64)> {
+        let pod = &self.pods[place].pod;
+        if self.scheduler.cluster().pod_template(pod.template).priority <= self.lowest {
+            return None;
+        }
+        let found = self
+            .scheduler
+            .preempt(pod.template, &self.budgets.iter().map(Budget::for_scheduler).collect::<Vec<_>>())?;
+        let (note, mut at) = (Phrase::PreemptedBy.with(&[&pod.name]), self.now);
+        for victim in found.victims {
+            let victim = self.places[victim.0 as usize];
+            self.replace(victim, Some(note.clone()));
+            at = at.max(self.pods[victim].gone);
+        }
+        Some((found.node, at))
+    }
+
+    /// A pod that waits for its victims holds its room from now on, as a nominated pod does.
+    fn bind(&mut self, place: usize, node: NodeId, at: u64) {
+        let Tracked { pod, from, note, .. } = &mut self.pods[place];
+        let id =
+            self.scheduler.bind(pod.template, node, self.snapshot.now + at as i64).expect("the node has room for it");
+        pod.bound = Some(id);
+        let sharers = match pod.workload {
+            scaled if scaled.is_some() && scaled == self.availability.scaled => usize::MAX,
+            workload => workload.map_or(1, |place| self.snapshot.workloads[place].sharers()),
+        };
+        self.doubts.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
+        let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
+        self.doubts.returned.extend(has_returned.then(|| pod.name.clone()));
+        self.places.resize(self.places.len().max(id.0 as usize + 1), 0);
+        self.places[id.0 as usize] = place;
+        self.queue.on_pod(self.scheduler.cluster(), pod.template);
+        let (name, ready) = (|id| self.snapshot.node(id).name.clone(), at + u64::from(pod.startup));
+        self.events.push(Reverse((ready, Event::Ready(place))));
+        let (from, down) = from.map_or((None, 0), |(node, down)| (Some(name(node)), down));
+        self.moves.push(Move {
+            pod: pod.name.clone(),
+            from,
+            to: name(node),
+            down,
+            bound: at,
+            ready,
+            note: note.take(),
+        });
+    }
+}

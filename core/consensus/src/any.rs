@@ -1,0 +1,475 @@
+//! A replica of any protocol, as one type: what a world holds.
+//!
+//! The world is written against `Protocol`, and compiled once: for [`AnyReplica`], which passes everything on. Only its `Host`
+//! is compiled for each protocol. Messages, timers, writes and reasons are sum types, too, so that all of them stay typed and can
+//! be compared. `protocols!` makes these types out of the list of protocols.
+//!
+//! A trace is hashed event by event, and places in the list count: it is only appended to.
+
+use super::Purpose;
+use serde::{Serialize, Serializer};
+
+/// The kind of a message between replicas: whose, and which.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct MessageName {
+    /// The protocol's place in the list.
+    #[doc(hidden)]
+    pub protocol: u8,
+    /// The kind's place in [`super::Letter::KINDS`].
+    #[doc(hidden)]
+    pub kind: u8,
+}
+
+impl MessageName {
+    fn entry(self) -> &'static (&'static str, Purpose) {
+        &super::MESSAGES[usize::from(self.protocol)][usize::from(self.kind)]
+    }
+
+    /// What the literature calls it.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.entry().0
+    }
+
+    /// What it is for.
+    #[must_use]
+    pub fn purpose(self) -> Purpose {
+        self.entry().1
+    }
+}
+
+impl std::fmt::Debug for MessageName {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+impl Serialize for MessageName {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.name())
+    }
+}
+
+#[cfg(feature = "schema")]
+impl schemars::JsonSchema for MessageName {
+    fn schema_name() -> std::borrow::Cow<'static, str> {
+        "MessageName".into()
+    }
+
+    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
+        let mut names: Vec<_> = super::MESSAGES.iter().flat_map(|kinds| kinds.iter().map(|kind| kind.0)).collect();
+        names.sort_unstable();
+        names.dedup();
+        schemars::json_schema!({
+            "description": "A message between control nodes, as the literature of their protocol calls it.",
+            "enum": names,
+        })
+    }
+}
+
+/// Makes the sum types. Each name is that of the replica's type in its module, which also has `Params`, `Timer`, `Why`,
+/// `Message`, `ENTRY` and `PROFILE`.
+macro_rules! protocols {
+    ($($Name:ident($module:ident)),+ $(,)?) => {
+        /// A replica of any protocol.
+        #[derive(Clone, Debug, Hash)]
+        #[allow(missing_docs)]
+        #[repr(u8)]
+        pub enum AnyReplica<C: Value, S: Value> {
+            $($Name(host::Hosted<$module::$Name<C, S>>)),+
+        }
+
+        /// A message of any protocol.
+        #[derive(Debug, PartialEq, Eq, Hash)]
+        #[allow(missing_docs)]
+        #[repr(u64)] // without padding after its tag, it is moved as whole words
+        pub enum AnyMessage<C: Value, S: Value> {
+            $($Name($module::Message<C, S>)),+
+        }
+
+        /// A timer of any protocol.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[allow(missing_docs)]
+        pub enum AnyTimer {
+            $($Name($module::Timer)),+
+        }
+
+        /// What survives a crash, in any protocol.
+        #[derive(Debug, Default, PartialEq, Eq, Hash)]
+        #[allow(missing_docs)]
+        pub enum AnyStorage<C: Value, S: Value> {
+            /// Nothing was written yet.
+            #[default]
+            Blank,
+            $($Name(<$module::$Name<C, S> as Protocol>::Storage)),+
+        }
+
+        /// A change of it.
+        #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+        #[allow(missing_docs)]
+        pub enum AnyWrite<C: Value, S: Value> {
+            $($Name(<$module::$Name<C, S> as Protocol>::Write)),+
+        }
+
+        /// How any protocol is set up.
+        #[derive(Clone, Copy, Debug, PartialEq)]
+        #[allow(missing_docs)]
+        pub enum AnyParams {
+            $($Name($module::Params)),+
+        }
+
+        /// The reason of a decision of any protocol.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ProtocolWhy"))]
+        #[serde(untagged)]
+        #[allow(missing_docs)]
+        pub enum AnyNote {
+            $($Name($module::Why)),+
+        }
+
+        // As derived, but with each protocol's part out of line.
+        impl std::hash::Hash for AnyNote {
+            fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+                std::mem::discriminant(self).hash(state);
+                match self {
+                    $(Self::$Name(why) => host::apart(|| why.hash(state))),+
+                }
+            }
+        }
+
+        impl<C: Value, S: Value> Clone for AnyMessage<C, S> {
+            fn clone(&self) -> Self {
+                match self {
+                    $(Self::$Name(message) => host::apart(|| Self::$Name(message.clone()))),+
+                }
+            }
+        }
+
+        impl<C: Value, S: Value> Clone for AnyStorage<C, S> {
+            fn clone(&self) -> Self {
+                match self {
+                    Self::Blank => Self::Blank,
+                    $(Self::$Name(storage) => host::apart(|| Self::$Name(storage.clone()))),+
+                }
+            }
+        }
+
+        /// The protocols' places in the list.
+        #[derive(Clone, Copy)]
+        enum Place {
+            $($Name),+
+        }
+
+        /// By protocol, the kinds of its messages.
+        const MESSAGES: &[&[(&str, Purpose)]] = &[$(<$module::Message<(), ()> as Letter>::KINDS),+];
+
+        /// The protocols as people choose them.
+        const ENTRIES: &[switchyard_base::policy::Entry<Plan>] = &[table::NONE, $($module::ENTRY),+];
+
+        /// The protocols for readers.
+        const PROFILES: &[Profile] = &[$($module::PROFILE),+];
+
+        /// By the places of [`ENTRIES`], and apart from the prose, which a run does not need.
+        const NUMBERINGS: &[Numbering] = &[Numbering::FromOne, $($module::PROFILE.numbering),+];
+
+        impl AnyNote {
+            /// How its protocol numbers terms.
+            #[must_use]
+            pub fn numbering(&self) -> Numbering {
+                match self {
+                    $(Self::$Name(_) => const { $module::PROFILE.numbering }),+
+                }
+            }
+        }
+
+        $(impl<C: Value, S: Value> host::Member for $module::$Name<C, S> {
+            #[inline]
+            fn hosted(any: &mut AnyReplica<C, S>) -> Option<&mut host::Hosted<Self>> {
+                if let AnyReplica::$Name(hosted) = any { Some(hosted) } else { None }
+            }
+        })+
+
+        $(impl<C: Value, S: Value> host::IntoAny for $module::$Name<C, S> {
+            type Any = AnyReplica<C, S>;
+            fn any_message(message: Self::Message) -> AnyMessage<C, S> {
+                AnyMessage::$Name(message)
+            }
+            fn any_timer(timer: Self::Timer) -> AnyTimer {
+                AnyTimer::$Name(timer)
+            }
+            fn any_write(write: Self::Write) -> AnyWrite<C, S> {
+                AnyWrite::$Name(write)
+            }
+            fn any_note(note: Self::Note) -> AnyNote {
+                AnyNote::$Name(note)
+            }
+        })+
+
+        impl<C: Value, S: Value> host::IntoAny for AnyReplica<C, S> {
+            type Any = Self;
+            fn any_message(message: AnyMessage<C, S>) -> AnyMessage<C, S> {
+                message
+            }
+            fn any_timer(timer: AnyTimer) -> AnyTimer {
+                timer
+            }
+            fn any_write(write: AnyWrite<C, S>) -> AnyWrite<C, S> {
+                write
+            }
+            fn any_note(note: AnyNote) -> AnyNote {
+                note
+            }
+        }
+
+        /// The handlers of [`Protocol`], for a [`Host`].
+        #[doc(hidden)]
+        impl<C: Value, S: Value> AnyReplica<C, S> {
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            pub fn host_message(host: impl Host<Self>, from: ReplicaId, message: AnyMessage<C, S>) {
+                match message {
+                    $(AnyMessage::$Name(message) => {
+                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_message(from, message, out));
+                    }),+
+                }
+            }
+
+            pub fn host_timer(host: impl Host<Self>, timer: AnyTimer) {
+                match timer {
+                    $(AnyTimer::$Name(timer) => {
+                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_timer(timer, out));
+                    }),+
+                }
+            }
+
+            /// `params` names the protocol.
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            pub fn host_request(host: impl Host<Self>, params: &AnyParams, request: Request<C, S>) {
+                match params {
+                    $(AnyParams::$Name(_) => {
+                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_request(request, out));
+                    }),+
+                }
+            }
+        }
+
+        impl<C: Value, S: Value> AnyMessage<C, S> {
+            /// What kind of message it is.
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            #[must_use]
+            pub fn name(&self) -> MessageName {
+                match self {
+                    $(Self::$Name(message) => MessageName { protocol: Place::$Name as u8, kind: message.kind() }),+
+                }
+            }
+
+            /// Whether it grants what was asked for, or refuses it; `None` when it is no such answer.
+            #[must_use]
+            pub fn grants(&self) -> Option<bool> {
+                match self {
+                    $(Self::$Name(message) => message.grants()),+
+                }
+            }
+        }
+
+        impl Named for AnyTimer {
+            fn alarm(&self) -> Alarm {
+                match self {
+                    $(Self::$Name(timer) => timer.alarm()),+
+                }
+            }
+        }
+
+        impl Settings for AnyParams {
+            fn check(&self) -> Result<(), (&'static str, String)> {
+                match self {
+                    $(Self::$Name(params) => params.check()),+
+                }
+            }
+            fn patience(&self) -> [switchyard_base::clock::Duration; 2] {
+                match self {
+                    $(Self::$Name(params) => params.patience()),+
+                }
+            }
+            fn abilities(&self) -> Abilities {
+                match self {
+                    $(Self::$Name(params) => params.abilities()),+
+                }
+            }
+            fn waits_for_all(&self) -> bool {
+                match self {
+                    $(Self::$Name(params) => params.waits_for_all()),+
+                }
+            }
+        }
+
+        impl Reason for AnyNote {
+            fn milestone(&self) -> Milestone {
+                match self {
+                    $(Self::$Name(why) => why.milestone()),+
+                }
+            }
+            fn leads_on(&self) -> bool {
+                match self {
+                    $(Self::$Name(why) => why.leads_on()),+
+                }
+            }
+            fn key(&self) -> &'static str {
+                match self {
+                    $(Self::$Name(why) => why.key()),+
+                }
+            }
+            fn fields(&self) -> Vec<(&'static str, Datum)> {
+                match self {
+                    $(Self::$Name(why) => why.fields()),+
+                }
+            }
+            fn is_news(&self) -> bool {
+                match self {
+                    $(Self::$Name(why) => why.is_news()),+
+                }
+            }
+        }
+
+        // Replicas of one plane run one protocol, so what comes of another is nothing that happens.
+        impl<C: Value, S: Value> Protocol for AnyReplica<C, S> {
+            type Command = C;
+            type Snapshot = S;
+            type Message = AnyMessage<C, S>;
+            type Timer = AnyTimer;
+            type Storage = AnyStorage<C, S>;
+            type Write = AnyWrite<C, S>;
+            type Params = AnyParams;
+            type Note = AnyNote;
+
+            fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
+                let Boot { id, params, membership, storage } = boot;
+                match params {
+                    $(AnyParams::$Name(params) => host::apart(|| {
+                        let storage = match storage {
+                            AnyStorage::$Name(storage) => storage,
+                            _ => Default::default(),
+                        };
+                        let boot = Boot { id, params, membership, storage };
+                        Self::$Name(host::Hosted::start(|out| $module::$Name::start(boot, out), out))
+                    })),+
+                }
+            }
+
+            fn break_rule(&mut self, mistake: &str) {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.break_rule(mistake)),+
+                }
+            }
+
+            fn on_message(&mut self, from: ReplicaId, message: AnyMessage<C, S>, out: &mut Outbox<Self>) {
+                match (self, message) {
+                    $((Self::$Name(hosted), AnyMessage::$Name(message)) => {
+                        hosted.call(out, |replica, out| replica.on_message(from, message, out));
+                    }),+
+                    _ => {}
+                }
+            }
+
+            fn on_timer(&mut self, timer: AnyTimer, out: &mut Outbox<Self>) {
+                match (self, timer) {
+                    $((Self::$Name(hosted), AnyTimer::$Name(timer)) => {
+                        hosted.call(out, |replica, out| replica.on_timer(timer, out));
+                    }),+
+                    _ => {}
+                }
+            }
+
+            fn on_request(&mut self, request: Request<C, S>, out: &mut Outbox<Self>) {
+                match self {
+                    $(Self::$Name(hosted) => hosted.call(out, |replica, out| replica.on_request(request, out))),+
+                }
+            }
+
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            fn status(&self) -> Status {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.status()),+
+                }
+            }
+
+            fn term_at(&self, index: Index) -> Option<Term> {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.term_at(index)),+
+                }
+            }
+
+            fn entry(&self, index: Index) -> Option<&Entry<C>> {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.entry(index)),+
+                }
+            }
+
+            fn has_one_past(&self) -> bool {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.has_one_past()),+
+                }
+            }
+
+            fn broken(&self) -> Option<Invariant> {
+                match self {
+                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.broken())),+
+                }
+            }
+
+            fn lease(&self) -> Option<AnyTimer> {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.lease().map(AnyTimer::$Name)),+
+                }
+            }
+
+            fn is_recovering(&self) -> bool {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.is_recovering()),+
+                }
+            }
+
+            fn details(&self) -> Option<Details> {
+                match self {
+                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.details())),+
+                }
+            }
+
+            fn view(&self) -> ReplicaView {
+                match self {
+                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.view())),+
+                }
+            }
+
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+            fn write(storage: &mut AnyStorage<C, S>, write: AnyWrite<C, S>) {
+                match write {
+                    $(AnyWrite::$Name(write) => {
+                        if !matches!(storage, AnyStorage::$Name(_)) {
+                            host::apart(|| *storage = AnyStorage::$Name(Default::default()));
+                        }
+                        if let AnyStorage::$Name(storage) = storage {
+                            host::apart(|| <$module::$Name<C, S> as Protocol>::write(storage, write));
+                        }
+                    }),+
+                }
+            }
+
+            fn stored(storage: &AnyStorage<C, S>) -> Stored {
+                match storage {
+                    AnyStorage::Blank => Stored::default(),
+                    $(AnyStorage::$Name(storage) => <$module::$Name<C, S> as Protocol>::stored(storage)),+
+                }
+            }
+
+            fn with_log(params: &AnyParams, latest: Term, entries: Entries<C>) -> Option<AnyStorage<C, S>> {
+                match params {
+                    $(AnyParams::$Name(params) => {
+                        $module::$Name::with_log(params, latest, entries).map(AnyStorage::$Name)
+                    }),+
+                }
+            }
+        }
+    };
+}
+
+pub(super) use protocols;

@@ -1,0 +1,72 @@
+//! A fixed set of replicas, as one of them sees it.
+
+use super::{Boot, Index, Outbox, PeerView, Protocol, REPLICAS_MAX, ReplicaSet, Votes, quorum};
+use switchyard_base::ids::ReplicaId;
+
+/// A replica and the members.
+#[derive(Clone, Copy, Debug, Hash)]
+pub struct Group {
+    pub id: ReplicaId,
+    /// Invariant: `id` is among them.
+    pub all: ReplicaSet,
+}
+
+impl Group {
+    pub fn of<P: Protocol>(boot: &Boot<P>) -> Self {
+        Self { id: boot.id, all: boot.membership.voters.with(boot.id) }
+    }
+
+    pub fn others(self) -> ReplicaSet {
+        self.all.without(self.id)
+    }
+
+    pub fn only_self(self) -> ReplicaSet {
+        ReplicaSet::EMPTY.with(self.id)
+    }
+
+    #[inline]
+    pub fn is_majority(self, some: ReplicaSet) -> bool {
+        some.len() >= quorum::majority(self.all.len())
+    }
+
+    /// A campaign that these replicas support so far.
+    pub fn votes(self, granted: ReplicaSet) -> Votes {
+        Votes { granted, refused: ReplicaSet::EMPTY, pending: self.all.difference(granted) }
+    }
+}
+
+/// How far each replica has acknowledged a leader's log.
+#[derive(Clone, Debug, Default, Hash)]
+pub(crate) struct Acks([Index; REPLICAS_MAX]);
+
+impl Acks {
+    pub fn of(&self, replica: ReplicaId) -> Index {
+        self.0[replica.index()]
+    }
+
+    /// An acknowledgement that comes late lowers nothing.
+    pub fn raise(&mut self, replica: ReplicaId, index: Index) {
+        self.0[replica.index()] = self.of(replica).max(index);
+    }
+
+    /// How far a majority has a log that ends at `last` on the leader.
+    pub fn of_majority(&self, group: Group, last: Index) -> Index {
+        let reached = |id| if id == group.id { last } else { self.of(id) };
+        quorum::reached_by(group.all, reached).unwrap_or(last).min(last)
+    }
+
+    pub fn views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
+        let (next_index, flow) = (last.next(), super::Flow::Replicate);
+        peers.iter().map(|id| PeerView { id, next_index, match_index: self.of(id), flow, active: true }).collect()
+    }
+}
+
+impl<P: Protocol> Outbox<P> {
+    /// Sends a message to each of `receivers`.
+    #[inline]
+    pub fn send_all(&mut self, receivers: ReplicaSet, message: impl Fn() -> P::Message) {
+        for to in receivers.iter() {
+            self.send_with(to, &message);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! A log without holes behind a checkpoint: as a disk keeps it, as a message carries it, and as a replica executes it.
+
+use super::{Entries, Index, Log, Outbox, Protocol, Role, Status, Stored, Term, Value};
+use switchyard_base::ids::ReplicaId;
+
+/// The state machine after an entry. It stands for the log up to there.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Checkpoint<S> {
+    /// The last entry in it.
+    pub index: Index,
+    /// That entry's term.
+    pub term: Term,
+    /// The state.
+    pub state: S,
+}
+
+/// The end of a log.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Suffix<C, S> {
+    /// The state at `previous`, if entries that were asked for are compacted.
+    pub checkpoint: Option<Checkpoint<S>>,
+    /// The entry before the first.
+    pub previous: Index,
+    /// The entries.
+    pub entries: Entries<C>,
+}
+
+impl<C, S> Suffix<C, S> {
+    /// Where the log ends.
+    #[must_use]
+    pub fn last(&self) -> Index {
+        self.previous.plus(self.entries.len())
+    }
+}
+
+/// A change of a [`Journal`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Edit<C, S> {
+    /// Entries follow the last.
+    Append(Entries<C>),
+    /// The log gets another end.
+    Replace(Box<Suffix<C, S>>),
+    /// A checkpoint takes the place of the log's beginning.
+    Compact(Checkpoint<S>),
+}
+
+/// A log and its checkpoint. Invariant: the log begins right after the checkpoint.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Journal<C, S> {
+    #[doc(hidden)]
+    pub log: Log<C>,
+    checkpoint: Option<Checkpoint<S>>,
+}
+
+impl<C, S> Default for Journal<C, S> {
+    fn default() -> Self {
+        Self { log: Log::default(), checkpoint: None }
+    }
+}
+
+impl<C: Value, S: Value> Journal<C, S> {
+    #[doc(hidden)]
+    pub fn edit(&mut self, edit: Edit<C, S>) {
+        match edit {
+            Edit::Append(entries) => drop(self.log.append(self.log.last_index(), entries)),
+            Edit::Replace(suffix) => {
+                if let Some(checkpoint) = suffix.checkpoint {
+                    self.edit(Edit::Compact(checkpoint));
+                }
+                self.log.append(suffix.previous, suffix.entries);
+            }
+            Edit::Compact(checkpoint) => {
+                match self.log.matches(checkpoint.index, checkpoint.term) {
+                    true => self.log.compact(checkpoint.index),
+                    false => self.log = Log::after(checkpoint.index, checkpoint.term),
+                }
+                self.checkpoint = Some(checkpoint);
+            }
+        }
+    }
+
+    pub(crate) fn stored(&self, term: Term) -> Stored {
+        Stored { term, base: self.log.base_index(), last: self.log.last_index() }
+    }
+}
+
+/// A journal in memory, and how much of it is committed and applied.
+#[derive(Clone, Debug, Hash)]
+#[doc(hidden)]
+pub struct Executor<C, S> {
+    journal: Journal<C, S>,
+    /// Invariant: only grows, and is in the log or its base.
+    commit: Index,
+    snapshot_entries: u64,
+}
+
+impl<C: Value, S: Value> Executor<C, S> {
+    pub fn start<P: Protocol<Snapshot = S>>(
+        journal: Journal<C, S>,
+        snapshot_entries: u64,
+        out: &mut Outbox<P>,
+    ) -> Self {
+        if let Some(checkpoint) = &journal.checkpoint {
+            out.restore(checkpoint.index, checkpoint.state.clone());
+        }
+        Self { commit: journal.log.base_index(), journal, snapshot_entries }
+    }
+
+    pub fn log(&self) -> &Log<C> {
+        &self.journal.log
+    }
+
+    pub fn last(&self) -> Index {
+        self.log().last_index()
+    }
+
+    pub fn commit(&self) -> Index {
+        self.commit
+    }
+
+    pub fn status(&self, role: Role, term: Term, leader: Option<ReplicaId>) -> Status {
+        Status { role, term, leader, commit: self.commit, base: self.log().base_index(), last: self.last() }
+    }
+
+    /// Everything after `index`.
+    pub fn after(&self, index: Index) -> Box<Suffix<C, S>> {
+        let previous = index.clamp(self.log().base_index(), self.last());
+        let checkpoint = self.journal.checkpoint.clone().filter(|_| index < previous);
+        Box::new(Suffix { checkpoint, previous, entries: self.log().entries(previous.next(), usize::MAX) })
+    }
+
+    pub fn append(&mut self, entries: Entries<C>) {
+        self.journal.log.append(self.last(), entries);
+    }
+
+    /// Takes the end of another log in place of its own, and returns the same change for a disk. Applied entries stay.
+    /// The suffix has a checkpoint or begins within this log.
+    pub fn replace<P: Protocol<Snapshot = S>>(
+        &mut self,
+        mut suffix: Box<Suffix<C, S>>,
+        out: &mut Outbox<P>,
+    ) -> Edit<C, S> {
+        suffix.checkpoint.take_if(|checkpoint| checkpoint.index <= self.commit);
+        if let Some(checkpoint) = &suffix.checkpoint {
+            self.commit = checkpoint.index;
+            out.restore(checkpoint.index, checkpoint.state.clone());
+        }
+        suffix.entries.advance(self.commit.since(suffix.previous) as usize);
+        suffix.previous = suffix.previous.max(self.commit);
+        self.journal.edit(Edit::Replace(suffix.clone()));
+        Edit::Replace(suffix)
+    }
+
+    /// Commits and applies up to `index`, as far as the log goes. False if nothing is new.
+    pub fn execute<P: Protocol<Command = C>>(&mut self, index: Index, out: &mut Outbox<P>) -> bool {
+        let index = index.min(self.last());
+        if index <= self.commit {
+            return false;
+        }
+        while out.is_whole() && self.commit < index {
+            let first = self.commit.next();
+            let entries = self.log().shared_entries(first, index);
+            self.commit = self.commit.plus(entries.len());
+            out.apply(first, entries);
+        }
+        self.commit = index;
+        if (1..=index.since(self.log().base_index())).contains(&self.snapshot_entries) {
+            out.take_snapshot(index);
+        }
+        true
+    }
+
+    /// Cuts the log up to an applied entry, and returns the same change for a disk.
+    pub fn compact(&mut self, index: Index, state: S) -> Option<Edit<C, S>> {
+        let term = self.log().term_at(index).filter(|_| index > self.log().base_index() && index <= self.commit)?;
+        let edit = Edit::Compact(Checkpoint { index, term, state });
+        self.journal.edit(edit.clone());
+        Some(edit)
+    }
+}

@@ -1,0 +1,191 @@
+//! Multi-Paxos: one instance of Paxos for each place of the log, with one first phase for all of them.
+//!
+//! Any replica may lead. It asks a majority to promise its ballot and to report what they have accepted, proposes the value
+//! of the highest ballot again in each open instance, and fills the rest with no-ops (`proposer`). From then on a command takes
+//! one round trip. Acceptors take instances in any order, so a log may have holes (`acceptor`, `instances`); values are applied
+//! in order, never across a hole (`learner`).
+//!
+//! Sources: L. Lamport, "Paxos Made Simple" (2001), section 3; T. Chandra, R. Griesemer and J. Redstone, "Paxos Made Live"
+//! (2007).
+//!
+//! Left out: changes of the members, master leases, snapshots in pieces.
+
+mod table;
+mod profile;
+mod message;
+mod instances;
+mod acceptor;
+mod proposer;
+mod learner;
+
+pub use instances::{Storage, Write};
+pub use message::{Accepted, Message, Report, Timer};
+pub use profile::{Mistake, PROFILE, Why};
+pub use table::{ENTRY, Params};
+
+use super::group::Group;
+use super::serve::{Serve as _, Waiting};
+use super::{
+    Ballot, Boot, Details, Entry, Index, Invariant, LOG_SHOWN, Outbox, Protocol, ReplicaSet, ReplicaView, Request,
+    Role, Status, Stored, Term, Value,
+};
+use switchyard_base::ids::ReplicaId;
+
+/// A replica that runs Multi-Paxos over commands `C` and snapshots `S`.
+#[derive(Clone, Debug, Hash)]
+pub struct MultiPaxos<C, S> {
+    group: Group,
+    params: Params,
+    /// The mistake `holes_ignored`.
+    skips_holes: bool,
+    /// What is durable, and besides which instances are known to be chosen.
+    #[doc(hidden)]
+    pub state: Storage<C, S>,
+    role: Role,
+    leader: Option<ReplicaId>,
+    /// The highest ballot in a refusal.
+    outbid_by: Ballot,
+    /// Every instance up to here is chosen and applied.
+    commit: Index,
+    /// A candidate's promises, and what they reported.
+    promises: ReplicaSet,
+    reported: Vec<Accepted<C>>,
+    /// The last instance for which a leader has sent Accept.
+    sent: Index,
+    waiting: Waiting,
+}
+
+impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
+    type Command = C;
+    type Snapshot = S;
+    type Message = Message<C, S>;
+    type Timer = Timer;
+    type Storage = Storage<C, S>;
+    type Write = Write<C, S>;
+    type Params = Params;
+    type Note = Why;
+
+    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
+        if let Some(checkpoint) = &boot.storage.checkpoint {
+            out.restore(checkpoint.index, checkpoint.state.clone());
+        }
+        out.note(Why::Started { ballot: boot.storage.promised });
+        boot.params.common.set_timeout(Timer::Failure, out);
+        Self {
+            group: Group::of(&boot),
+            params: boot.params,
+            skips_holes: false,
+            commit: boot.storage.base(),
+            state: boot.storage,
+            role: Role::Follower,
+            leader: None,
+            outbid_by: Ballot::NONE,
+            promises: ReplicaSet::EMPTY,
+            reported: Vec::new(),
+            sent: Index::ZERO,
+            waiting: Waiting::default(),
+        }
+    }
+
+    fn break_rule(&mut self, mistake: &str) {
+        self.skips_holes = mistake == "holes_ignored";
+    }
+
+    fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
+        match message {
+            Message::Prepare { ballot, first } => self.on_prepare(from, ballot, first, out),
+            Message::Promise { ballot, report } => self.on_promise(from, ballot, *report, out),
+            Message::Accept { ballot, first, entries, commit } => {
+                self.on_accept(from, ballot, first, entries, commit, out)
+            }
+            Message::Accepted { ballot, first, last } => self.on_accepted(from, ballot, first, last, out),
+            Message::Commit { ballot, commit } => self.on_commit(from, ballot, commit, out),
+            Message::Learn { first } => self.on_learn(from, first, out),
+            Message::Values(values) => self.on_values(from, *values, out),
+            Message::Nack { promised, .. } => self.on_nack(promised, out),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
+        match (timer, self.role == Role::Leader) {
+            (Timer::Failure, false) => self.campaign(out),
+            (Timer::Heartbeat, true) => self.on_heartbeat(out),
+            _ => {}
+        }
+    }
+
+    fn on_request(&mut self, request: Request<C, S>, out: &mut Outbox<Self>) {
+        self.serve(request, self.params.common.reads, out);
+    }
+
+    #[inline]
+    fn status(&self) -> Status {
+        let Stored { term, base, last } = Self::stored(&self.state);
+        Status { role: self.role, term, leader: self.leader, commit: self.commit, base, last }
+    }
+
+    fn term_at(&self, index: Index) -> Option<Term> {
+        let checkpoint = self.state.checkpoint.as_ref().filter(|checkpoint| checkpoint.index == index);
+        self.entry(index).map(|entry| entry.term).or(checkpoint.map(|checkpoint| checkpoint.term))
+    }
+
+    fn entry(&self, index: Index) -> Option<&Entry<C>> {
+        self.state.get(index).map(|instance| instance.entry)
+    }
+
+    fn has_one_past(&self) -> bool {
+        false
+    }
+
+    fn broken(&self) -> Option<Invariant> {
+        let ahead = |index| self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised);
+        (ahead(self.commit.next()) || ahead(self.state.last())).then_some(Invariant::PeriodOrder)
+    }
+
+    fn view(&self) -> ReplicaView {
+        let mut view = ReplicaView::of(self, self.group, self.promises);
+        // An entry keeps the term of its first proposal; readers see the ballot in which it was accepted last.
+        for (term, index) in view.log_terms.iter_mut().rev().zip((1..=view.last_index.0).rev()) {
+            *term = self.state.get(Index(index)).map_or(*term, |instance| instance.ballot.0.max(*term));
+        }
+        view
+    }
+
+    fn details(&self) -> Option<Details> {
+        let shown = Index(self.state.last().0.saturating_sub(LOG_SHOWN as u64)).max(self.commit);
+        let chosen = self.state.from(shown.next()).filter(|(_, instance)| instance.chosen);
+        Some(Details {
+            part: match self.role {
+                Role::Leader => "proposer",
+                Role::Follower => "acceptor",
+                _ => "preparing",
+            },
+            durable: vec![("promised", self.state.promised.into()), ("lastAccepted", self.state.last().into())],
+            volatile: vec![("chosenUpTo", self.commit.into())],
+            chosen: chosen.map(|(index, _)| index).collect(),
+        })
+    }
+
+    fn write(storage: &mut Storage<C, S>, write: Write<C, S>) {
+        storage.write(write);
+    }
+
+    #[inline]
+    fn stored(storage: &Storage<C, S>) -> Stored {
+        Stored { term: storage.promised.0, base: storage.base(), last: storage.last() }
+    }
+}
+
+impl<C: Value, S: Value> MultiPaxos<C, S> {
+    /// Sets the state that an exercise starts from: this role, in the promised ballot.
+    #[doc(hidden)]
+    pub fn assume(&mut self, role: Role, out: &mut Outbox<Self>) {
+        (self.role, self.promises, self.sent) = (role, self.group.only_self(), self.state.last());
+        self.execute(out);
+    }
+
+    fn persist(&mut self, write: Write<C, S>, out: &mut Outbox<Self>) {
+        self.state.write(write.clone());
+        out.persist(write);
+    }
+}

@@ -1,0 +1,90 @@
+//! The acceptor: it promises and accepts every ballot that is not below its promise.
+
+use super::{Message, Mistake, MultiPaxos, Report, Timer, Why, Write};
+use crate::{Ballot, Entries, Index, Outbox, Role, Value};
+use switchyard_base::ids::ReplicaId;
+
+impl<C: Value, S: Value> MultiPaxos<C, S> {
+    /// Takes note of a proposer's ballot; false if it is refused.
+    #[inline]
+    pub(super) fn admit(&mut self, from: ReplicaId, ballot: Ballot, out: &mut Outbox<Self>) -> bool {
+        if ballot != self.state.promised {
+            return self.admit_another(from, ballot, out);
+        }
+        self.params.common.set_timeout(Timer::Failure, out);
+        true
+    }
+
+    #[cold]
+    fn admit_another(&mut self, from: ReplicaId, ballot: Ballot, out: &mut Outbox<Self>) -> bool {
+        let promised = self.state.promised;
+        if ballot < promised {
+            out.note(Why::Refused { ballot, promised });
+            out.send(from, Message::Nack { ballot, promised });
+            return false;
+        }
+        out.note(Why::Promised { ballot, proposer: from });
+        self.persist(Write::Promise(ballot), out);
+        self.step_down(out);
+        true
+    }
+
+    pub(super) fn step_down(&mut self, out: &mut Outbox<Self>) {
+        (self.role, self.leader) = (Role::Follower, None);
+        self.waiting.abandon(out);
+        out.cancel_timer(Timer::Heartbeat);
+        self.params.common.set_timeout(Timer::Failure, out);
+    }
+
+    pub(super) fn on_prepare(&mut self, from: ReplicaId, ballot: Ballot, first: Index, out: &mut Outbox<Self>) {
+        if !self.admit(from, ballot, out) {
+            return;
+        }
+        let accepted = self.state.from(first).filter(|(_, instance)| instance.ballot != Ballot::NONE);
+        let report = Report {
+            checkpoint: self.state.checkpoint.clone().filter(|checkpoint| first <= checkpoint.index),
+            accepted: accepted.map(|(index, instance)| (index, instance.ballot, instance.entry.clone())).collect(),
+        };
+        out.send(from, Message::Promise { ballot, report: Box::new(report) });
+    }
+
+    #[inline]
+    pub(super) fn on_accept(
+        &mut self,
+        from: ReplicaId,
+        ballot: Ballot,
+        first: Index,
+        entries: Entries<C>,
+        commit: Index,
+        out: &mut Outbox<Self>,
+    ) {
+        let unguarded = self.params.mistake == Some(Mistake::PromisePerInstance)
+            && ballot < self.state.promised
+            && self.role == Role::Follower
+            && first > self.state.last();
+        if !unguarded && !self.admit(from, ballot, out) {
+            return;
+        }
+        self.leader = Some(from);
+        let last = first.plus(entries.len()).previous();
+        self.accept(ballot, first, entries, out);
+        out.send_with(from, || Message::Accepted { ballot, first, last });
+        let mut index = self.commit.next();
+        while index <= commit
+            && let Some(last) = self.confirm(index, commit, ballot)
+        {
+            index = last.next();
+        }
+        self.execute(out);
+    }
+
+    #[inline]
+    pub(super) fn accept(&mut self, ballot: Ballot, first: Index, entries: Entries<C>, out: &mut Outbox<Self>) {
+        // A ballot has one value an instance, so an Accept that comes again needs no write.
+        let is_known = |place| self.state.get(first.plus(place)).is_some_and(|instance| instance.ballot == ballot);
+        if out.is_whole() && !(0..entries.len()).all(is_known) {
+            out.persist(Write::Accept(ballot, first, entries.clone()));
+        }
+        self.state.accept(ballot, first, entries);
+    }
+}

@@ -1,0 +1,261 @@
+//! An acceptor's state: one promise, and a row of instances that may have holes.
+//!
+//! Instances that are accepted together are stored as one run, which shares its values with the message, and has one ballot
+//! and one set of acceptors. A run is split when only a part of it changes.
+
+use crate::{Ballot, Checkpoint, Entries, Entry, Index, ReplicaSet, Value};
+use std::hash::{Hash, Hasher};
+
+/// So many of the last runs are looked at one by one.
+const NEAR: usize = 8;
+
+/// An instance with a value.
+#[derive(Debug, PartialEq, Eq, Hash)]
+#[doc(hidden)]
+pub struct Instance<'a, C> {
+    pub entry: &'a Entry<C>,
+    /// The last ballot that was accepted in it; none for a value that was only learned.
+    pub ballot: Ballot,
+    /// Volatile.
+    pub chosen: bool,
+    /// Volatile, at the ballot's leader: the other replicas that have accepted it.
+    pub acceptors: ReplicaSet,
+}
+
+/// Consecutive instances that differ only in their values.
+#[derive(Clone, Debug)]
+pub(super) struct Run<C> {
+    first: Index,
+    /// Invariant: `first <= last`, and there is an entry for each.
+    pub last: Index,
+    entries: Entries<C>,
+    pub ballot: Ballot,
+    pub chosen: bool,
+    pub acceptors: ReplicaSet,
+}
+
+impl<C> Run<C> {
+    #[inline]
+    fn new(ballot: Ballot, first: Index, entries: Entries<C>) -> Self {
+        let last = first.plus(entries.len() - 1);
+        Self { first, last, entries, ballot, chosen: false, acceptors: ReplicaSet::EMPTY }
+    }
+
+    #[inline]
+    fn instance(&self, index: Index) -> Instance<'_, C> {
+        let Self { first, ballot, chosen, acceptors, .. } = *self;
+        Instance { entry: &self.entries[index.since(first) as usize], ballot, chosen, acceptors }
+    }
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug)]
+pub struct Storage<C, S> {
+    #[doc(hidden)]
+    pub promised: Ballot,
+    pub(super) checkpoint: Option<Checkpoint<S>>,
+    /// Invariant: they ascend, do not overlap, and lie after the checkpoint.
+    runs: Vec<Run<C>>,
+}
+
+impl<C, S> Default for Storage<C, S> {
+    fn default() -> Self {
+        Self { promised: Ballot::NONE, checkpoint: None, runs: Vec::new() }
+    }
+}
+
+/// A change of the storage.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Write<C, S> {
+    /// A promise for all instances.
+    Promise(Ballot),
+    /// Values of a ballot, from an instance on.
+    Accept(Ballot, Index, Entries<C>),
+    /// A checkpoint takes the place of the instances in it.
+    Compact(Checkpoint<S>),
+}
+
+impl<C: Value, S: Value> Storage<C, S> {
+    #[doc(hidden)]
+    pub fn write(&mut self, write: Write<C, S>) {
+        match write {
+            Write::Promise(ballot) => self.promised = ballot,
+            Write::Accept(ballot, first, entries) => self.accept(ballot, first, entries),
+            Write::Compact(checkpoint) => {
+                let kept = self.split_before(checkpoint.index.next());
+                self.runs.drain(..kept);
+                self.checkpoint = Some(checkpoint);
+            }
+        }
+    }
+
+    /// The instances from `first` on that have a value.
+    #[doc(hidden)]
+    pub fn from(&self, first: Index) -> impl Iterator<Item = (Index, Instance<'_, C>)> {
+        self.runs[self.place(first)..].iter().flat_map(move |run| {
+            (first.max(run.first).0..run.last.next().0).map(Index).map(|index| (index, run.instance(index)))
+        })
+    }
+
+    /// The values from `first` to `last`, between which there is no hole.
+    pub(super) fn values(&self, first: Index, last: Index) -> Entries<C> {
+        match self.run(first) {
+            Some(run) if last <= run.last => {
+                run.entries.cut(first.since(run.first) as usize, last.next().since(first) as usize)
+            }
+            _ => self.from(first).take_while(|(index, _)| *index <= last).map(|(_, it)| it.entry.clone()).collect(),
+        }
+    }
+
+    /// The run that begins at `first` and ends at `last` or before; a longer one is split. `None` in a hole.
+    #[inline]
+    pub(super) fn run_mut(&mut self, first: Index, last: Index) -> Option<&mut Run<C>> {
+        let place = self.split_before(first);
+        if last < self.runs.get(place).filter(|run| run.first == first)?.last {
+            self.split(place, last.next());
+        }
+        self.runs.get_mut(place)
+    }
+
+    #[inline]
+    pub(super) fn accept(&mut self, ballot: Ballot, first: Index, entries: Entries<C>) {
+        if first > self.last() && !entries.is_empty() {
+            return self.runs.push(Run::new(ballot, first, entries));
+        }
+        entries.iter().enumerate().for_each(|(place, entry)| self.accept_one(ballot, first.plus(place), entry));
+    }
+
+    /// A value that is known to be chosen stays: a ballot with another value finds no majority.
+    fn accept_one(&mut self, ballot: Ballot, index: Index, entry: &Entry<C>) {
+        match self.run_mut(index, index) {
+            Some(run) if run.chosen => run.ballot = ballot,
+            _ => self.put(Run::new(ballot, index, Entries::one(entry.clone()))),
+        }
+    }
+
+    /// `entry` is chosen at `index`.
+    #[doc(hidden)]
+    pub fn learn(&mut self, index: Index, entry: Entry<C>) {
+        let ballot = self.run(index).map_or(Ballot::NONE, |run| run.ballot);
+        self.put(Run { chosen: true, ..Run::new(ballot, index, Entries::one(entry)) });
+    }
+
+    /// Stores a run of one instance, unless that is compacted.
+    fn put(&mut self, new: Run<C>) {
+        if let Some(old) = self.run_mut(new.first, new.last) {
+            *old = new;
+        } else if new.first > self.base() {
+            self.runs.insert(self.place(new.first), new);
+        }
+    }
+
+    /// Ends a run before `index`, and returns how many runs lie before it then.
+    #[inline]
+    fn split_before(&mut self, index: Index) -> usize {
+        let place = self.place(index);
+        if self.runs.get(place).is_none_or(|run| index <= run.first) {
+            return place;
+        }
+        self.split(place, index);
+        place + 1
+    }
+
+    /// Makes two of a run, the second from `index` on.
+    #[cold]
+    fn split(&mut self, place: usize, index: Index) {
+        let head = &mut self.runs[place];
+        let count = index.since(head.first) as usize;
+        let tail = Run { first: index, entries: head.entries.cut(count, usize::MAX), ..*head };
+        head.entries.truncate(count);
+        head.last = index.previous();
+        self.runs.insert(place + 1, tail);
+    }
+}
+
+impl<C, S> Storage<C, S> {
+    #[inline]
+    pub(super) fn base(&self) -> Index {
+        self.checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.index)
+    }
+
+    #[inline]
+    pub(super) fn last(&self) -> Index {
+        self.runs.last().map_or_else(|| self.base(), |run| run.last)
+    }
+
+    #[inline]
+    pub(super) fn get(&self, index: Index) -> Option<Instance<'_, C>> {
+        self.run(index).map(|run| run.instance(index))
+    }
+
+    /// The run that holds `index`.
+    #[inline]
+    pub(super) fn run(&self, index: Index) -> Option<&Run<C>> {
+        self.runs.get(self.place(index)).filter(|run| run.first <= index)
+    }
+
+    /// How many runs end before `index`. Most questions are about the last few.
+    #[inline]
+    fn place(&self, index: Index) -> usize {
+        match self.runs.iter().rev().take(NEAR).position(|run| run.last < index) {
+            Some(behind) => self.runs.len() - behind,
+            None => self.runs.partition_point(|run| run.last < index),
+        }
+    }
+
+    /// Every instance after the checkpoint; `None` for a hole.
+    fn row(&self) -> impl ExactSizeIterator<Item = Option<Instance<'_, C>>> {
+        (0..self.last().since(self.base()) as usize).map(|place| self.get(self.base().plus(place + 1)))
+    }
+}
+
+impl<C: PartialEq, S: PartialEq> PartialEq for Storage<C, S> {
+    /// By what it says, not by how it is cut into runs.
+    fn eq(&self, other: &Self) -> bool {
+        self.promised == other.promised && self.checkpoint == other.checkpoint && self.row().eq(other.row())
+    }
+}
+
+impl<C: Eq, S: Eq> Eq for Storage<C, S> {}
+
+impl<C: Hash, S: Hash> Hash for Storage<C, S> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.promised, &self.checkpoint, self.row().len()).hash(state);
+        self.row().for_each(|instance| instance.hash(state));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Payload, Term};
+    use switchyard_base::rng::Rng;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_run_behaves_as_its_instances_do_one_by_one() {
+        let mut rng = Rng::stream(1, "runs");
+        let (mut batched, mut single) = (Storage::<(), ()>::default(), Storage::default());
+        for step in 1..500 {
+            let first = Index((batched.last().0 + 3).saturating_sub(rng.below(10)));
+            let last = first.plus(rng.below(6) as usize);
+            let entry = |index| Entry { term: Term(step + index), payload: Payload::Noop };
+            let (ballot, range) = (Ballot(Term(step)), first.0..=last.0);
+            if step % 40 == 0 {
+                let compact = Write::Compact(Checkpoint { index: first, term: Term(1), state: () });
+                batched.write(compact.clone());
+                single.write(compact);
+            } else if step % 2 == 0 {
+                batched.accept(ballot, first, range.clone().map(entry).collect());
+                range.for_each(|index| single.accept(ballot, Index(index), Entries::one(entry(index))));
+            } else if let Some(run) = batched.run_mut(first, last) {
+                run.chosen = true;
+                let end = run.last.min(last);
+                (first.0..=end.0).map(Index).for_each(|index| single.run_mut(index, index).unwrap().chosen = true);
+            }
+            assert_eq!(batched, single, "step {step}");
+            assert_eq!(batched.values(first.next(), last), single.values(first.next(), last), "step {step}");
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! The learner: which instances are chosen, and applying them in order.
+
+use super::{Message, Mistake, MultiPaxos, Why, Write};
+use crate::{Ballot, Checkpoint, Entry, Index, Outbox, Payload, Role, Suffix, Term, Value};
+use switchyard_base::ids::ReplicaId;
+
+impl<C: Value, S: Value> MultiPaxos<C, S> {
+    /// The leader of `ballot` says that the instances up to `commit` are chosen. A value of another ballot may not be the one
+    /// it means. Returns the end of the run at `index`, if that is chosen now.
+    #[inline]
+    pub(super) fn confirm(&mut self, index: Index, commit: Index, ballot: Ballot) -> Option<Index> {
+        let Some(run) = self.state.run_mut(index, commit) else {
+            return (self.skips_holes && self.skip_hole(index)).then_some(index);
+        };
+        run.chosen |= run.ballot == ballot || self.params.mistake == Some(Mistake::CommitAnyBallot);
+        run.chosen.then_some(run.last)
+    }
+
+    /// Treats a missing instance as a no-op instead of asking for its value. False at the end of the log, which is no hole.
+    #[cold]
+    fn skip_hole(&mut self, index: Index) -> bool {
+        let is_hole = index < self.state.last();
+        if is_hole {
+            self.state.learn(index, Entry { term: Term(0), payload: Payload::Noop });
+        }
+        is_hole
+    }
+
+    pub(super) fn on_commit(&mut self, from: ReplicaId, ballot: Ballot, commit: Index, out: &mut Outbox<Self>) {
+        if !self.admit(from, ballot, out) {
+            return;
+        }
+        self.leader = Some(from);
+        let mut index = self.commit.next();
+        while index <= commit.min(self.state.last()) {
+            index = self.confirm(index, commit, ballot).unwrap_or(index).next();
+        }
+        self.execute(out);
+        if self.commit < commit {
+            out.send(from, Message::Learn { first: self.commit.next() });
+        }
+    }
+
+    pub(super) fn on_learn(&self, from: ReplicaId, first: Index, out: &mut Outbox<Self>) {
+        if first <= self.commit {
+            let checkpoint = self.state.checkpoint.clone().filter(|checkpoint| first <= checkpoint.index);
+            let previous = first.previous().max(self.state.base());
+            let entries = self.state.values(previous.next(), self.commit);
+            out.send(from, Message::Values(Box::new(Suffix { checkpoint, previous, entries })));
+        }
+    }
+
+    pub(super) fn on_values(&mut self, from: ReplicaId, values: Suffix<C, S>, out: &mut Outbox<Self>) {
+        // A leader's Commit vouches for the values of its own ballot, which those of a later ballot may differ from.
+        if self.role == Role::Leader || values.last() <= self.commit {
+            return;
+        }
+        out.note(Why::Learned { instance: values.last(), from });
+        self.install(values.checkpoint, out);
+        for (place, entry) in values.entries.iter().enumerate().skip(self.commit.since(values.previous) as usize) {
+            self.state.learn(values.previous.plus(place + 1), entry.clone());
+        }
+        self.execute(out);
+    }
+
+    pub(super) fn install(&mut self, checkpoint: Option<Checkpoint<S>>, out: &mut Outbox<Self>) {
+        if let Some(checkpoint) = checkpoint.filter(|checkpoint| checkpoint.index > self.commit) {
+            out.note(Why::Restored { instance: checkpoint.index });
+            out.restore(checkpoint.index, checkpoint.state.clone());
+            self.commit = checkpoint.index;
+            self.persist(Write::Compact(checkpoint), out);
+            self.execute(out);
+        }
+    }
+
+    /// Applies up to the first instance that is not known to be chosen. False if that is the next one.
+    #[inline]
+    pub(super) fn execute(&mut self, out: &mut Outbox<Self>) -> bool {
+        let first = self.commit.next();
+        while let Some(run) = self.state.run(self.commit.next()).filter(|run| run.chosen) {
+            self.commit = run.last;
+        }
+        if out.is_whole() && first <= self.commit {
+            out.apply(first, self.state.values(first, self.commit));
+            if (1..=self.commit.since(self.state.base())).contains(&self.params.common.snapshot_entries) {
+                out.take_snapshot(self.commit);
+            }
+        }
+        first <= self.commit
+    }
+}

@@ -1,0 +1,67 @@
+//! The messages and timers of Multi-Paxos.
+
+use crate::profile::kinds;
+use crate::{Alarm, Ballot, Checkpoint, Entries, Entry, Index, Named, Suffix};
+
+/// An instance, and the ballot and value that were accepted in it.
+pub type Accepted<C> = (Index, Ballot, Entry<C>);
+
+/// What an acceptor has from some instance on.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Report<C, S> {
+    /// Stands for the instances that are compacted.
+    pub checkpoint: Option<Checkpoint<S>>,
+    /// The others.
+    pub accepted: Vec<Accepted<C>>,
+}
+
+/// A message.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(missing_docs)]
+pub enum Message<C, S> {
+    /// Phase 1a, for every instance from `first` on.
+    Prepare { ballot: Ballot, first: Index },
+    /// Phase 1b.
+    Promise { ballot: Ballot, report: Box<Report<C, S>> },
+    /// Phase 2a, for consecutive instances. It also says what Commit says.
+    Accept { ballot: Ballot, first: Index, entries: Entries<C>, commit: Index },
+    /// Phase 2b.
+    Accepted { ballot: Ballot, first: Index, last: Index },
+    /// The leader's heartbeat: every instance up to `commit` is chosen.
+    Commit { ballot: Ballot, commit: Index },
+    /// Asks for the chosen values from `first` on.
+    Learn { first: Index },
+    /// Chosen values.
+    Values(Box<Suffix<C, S>>),
+    /// Refuses `ballot`.
+    Nack { ballot: Ballot, promised: Ballot },
+}
+
+kinds! {
+    Message::Prepare { .. } => Prepare, Ask, None;
+    Message::Promise { .. } => Promise, Vote, Some(true);
+    Message::Accept { .. } => Accept, Replicate, None;
+    Message::Accepted { .. } => Accepted, Acknowledge, Some(true);
+    Message::Commit { .. } => Commit, Beat, None;
+    Message::Learn { .. } => Learn, StateReply, None;
+    Message::Values(_) => Values, State, None;
+    Message::Nack { .. } => Nack, Vote, Some(false);
+}
+
+/// A timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// No leader was heard.
+    Failure,
+    /// A leader sends Commit, and open instances again.
+    Heartbeat,
+}
+
+impl Named for Timer {
+    fn alarm(&self) -> Alarm {
+        match self {
+            Self::Failure => Alarm::Election,
+            Self::Heartbeat => Alarm::Heartbeat,
+        }
+    }
+}

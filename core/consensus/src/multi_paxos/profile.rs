@@ -1,0 +1,69 @@
+//! The profile of Multi-Paxos: its terminology, the reasons of its decisions, and its mistakes.
+
+use crate::Milestone::{Became, Committed, Other, Voted};
+use crate::profile::{mistakes, reasons};
+use crate::{Ballot, Index, Invariant, Numbering, Profile, ReplicaSet, Role};
+use switchyard_base::ids::ReplicaId;
+
+/// Multi-Paxos for readers.
+pub const PROFILE: Profile = Profile {
+    numbering: Numbering::Ballots,
+    rosetta: [
+        "ballot",
+        "proposer",
+        "acceptor",
+        "instance",
+        "Prepare, once for all instances",
+        "any node",
+        "adopted one by one; holes become no-ops",
+        "Accept",
+        "chosen up to",
+        "2 (n − 1)",
+        "1, to a majority",
+        "1",
+        "2 (n − 1), and the open instances",
+        "1",
+    ],
+    failover: ["promises", "promises", "open instances"],
+    promises: &[Invariant::PeriodOrder],
+    mistakes: MISTAKES,
+    reasons: REASONS,
+};
+
+mistakes! {
+    NoAdoption "no_adoption" [LeaderCompleteness, StateMachineSafety] "What if a new leader preferred its own values to those of the highest ballot?";
+    CommitAnyBallot "commit_any_ballot" [StateMachineSafety] "What if Commit also counted for values of older ballots?";
+    PromisePerInstance "promise_per_instance" [StateMachineSafety, LeaderCompleteness] "What if a promise did not hold for new instances?";
+    {
+        "holes_ignored" [StateMachineSafety] "What if a replica skipped the holes in its log?";
+    }
+}
+
+reasons! { "MultiPaxosWhy":
+    Started { ballot: Ballot } => Became(Role::Follower, ballot.0),
+        "{node} starts as an acceptor; its disk has the promise of ballot {ballot}";
+    Prepared { ballot: Ballot, first: Index } => Became(Role::Candidate, ballot.0),
+        "{node} asks for promises in ballot {ballot}, for every instance from {first} on";
+    Promised { ballot: Ballot, proposer: ReplicaId } => Became(Role::Follower, ballot.0),
+        "{node} promises ballot {ballot} to {proposer}: it has promised none that is higher";
+    Refused { ballot: Ballot, promised: Ballot } => Voted { binds: false },
+        "{node} refuses ballot {ballot}: it has promised {promised}";
+    Outbid { ballot: Ballot, by: Ballot } => Became(Role::Follower, ballot.0),
+        "{node} gives up ballot {ballot}: an acceptor has promised {by}";
+    Leads { ballot: Ballot, promises: ReplicaSet } => Became(Role::Leader, ballot.0),
+        "{node} leads in ballot {ballot}, with the promises of {promises}";
+    Adopted { values: u64 } => Other,
+        "{node} proposes again what may have been chosen before; open instances: {values}";
+    FilledHoles { holes: u64 } => Other,
+        "{node} proposes no-ops where no promise reported a value; holes: {holes}";
+    Chosen { instance: Index } => Committed,
+        "{node} applies up to instance {instance}: a majority has accepted each";
+    ChosenAhead { instance: Index, open: Index } => Other,
+        "{node} cannot apply instance {instance} although it is chosen: {open} is still open";
+    Learned { instance: Index, from: ReplicaId } => Other,
+        "{node} learns the chosen values up to instance {instance} from {from}";
+    Restored { instance: Index } => Other,
+        "{node} installs a snapshot up to instance {instance}";
+    Compacted { instance: Index } => Other,
+        "{node} replaces the instances up to {instance} by a snapshot";
+}

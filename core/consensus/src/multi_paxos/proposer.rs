@@ -1,0 +1,183 @@
+//! The proposer: phase 1 once, the recovery of open instances, and phase 2 for each command.
+
+use super::instances::Instance;
+use super::{Message, Mistake, MultiPaxos, Report, Timer, Why, Write};
+use crate::serve::{Serve, Waiting};
+use crate::{Ballot, Checkpoint, Entries, Entry, Index, Outbox, Payload, Protocol as _, Role, Value};
+use switchyard_base::ids::ReplicaId;
+
+impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
+    #[inline]
+    fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        let (ballot, first, commit) = (self.state.promised, self.state.last().next(), self.commit);
+        let last = self.state.last().plus(entries.len());
+        if self.sent.next() == first && last <= self.window_end() {
+            out.send_all(self.group.others(), || Message::Accept { ballot, first, entries: entries.clone(), commit });
+            self.sent = last;
+        }
+        self.accept(ballot, first, entries, out);
+        self.propose_accepted(out);
+    }
+
+    fn campaign(&mut self, out: &mut Outbox<Self>) {
+        let (ballot, first) = (self.state.promised.max(self.outbid_by).outbid(self.group.id), self.commit.next());
+        out.note(Why::Prepared { ballot, first });
+        self.persist(Write::Promise(ballot), out);
+        (self.role, self.leader, self.promises) = (Role::Candidate, None, self.group.only_self());
+        self.reported.clear();
+        self.params.common.set_timeout(Timer::Failure, out);
+        out.send_all(self.group.others(), || Message::Prepare { ballot, first });
+        self.count_promises(out);
+    }
+
+    fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
+        if let Some(term) = self.entry(index).map(|entry| entry.term).filter(|_| index <= self.commit) {
+            out.note(Why::Compacted { instance: index });
+            self.persist(Write::Compact(Checkpoint { index, term, state }), out);
+        }
+    }
+
+    fn waiting(&mut self) -> &mut Waiting {
+        &mut self.waiting
+    }
+}
+
+impl<C: Value, S: Value> MultiPaxos<C, S> {
+    pub(super) fn on_promise(&mut self, from: ReplicaId, ballot: Ballot, report: Report<C, S>, out: &mut Outbox<Self>) {
+        if self.role == Role::Candidate && ballot == self.state.promised && !self.promises.contains(from) {
+            self.promises = self.promises.with(from);
+            self.install(report.checkpoint, out);
+            self.reported.extend(report.accepted);
+            self.count_promises(out);
+        }
+    }
+
+    fn count_promises(&mut self, out: &mut Outbox<Self>) {
+        if !self.group.is_majority(self.promises) {
+            return;
+        }
+        let ballot = self.state.promised;
+        out.note(Why::Leads { ballot, promises: self.promises });
+        (self.role, self.leader, self.sent) = (Role::Leader, Some(self.group.id), self.commit);
+        out.cancel_timer(Timer::Failure);
+        self.on_heartbeat(out);
+        self.recover(out);
+        self.waiting.lead_after(ballot.0, self.state.last());
+        self.waiting.advance(self.commit, out);
+        self.propose_accepted(out);
+    }
+
+    /// Accepts in each open instance the value of the highest ballot that was reported, or else a no-op.
+    fn recover(&mut self, out: &mut Outbox<Self>) {
+        let adopts = self.params.mistake != Some(Mistake::NoAdoption);
+        for (index, ballot, entry) in std::mem::take(&mut self.reported) {
+            if self.state.get(index).is_none_or(|own| adopts && !own.chosen && own.ballot < ballot) {
+                self.state.accept(ballot, index, Entries::one(entry));
+            }
+        }
+        let ballot = self.state.promised;
+        let (mut values, mut holes) = (0, 0);
+        for index in (self.commit.next().0..=self.state.last().0).map(Index) {
+            let (count, entry) = match self.state.get(index) {
+                Some(instance) if instance.chosen => continue,
+                Some(instance) => (&mut values, instance.entry.clone()),
+                None => (&mut holes, Entry { term: ballot.0, payload: Payload::Noop }),
+            };
+            *count += 1;
+            self.accept(ballot, index, Entries::one(entry), out);
+        }
+        if values > 0 {
+            out.note(Why::Adopted { values });
+        }
+        if holes > 0 {
+            out.note(Why::FilledHoles { holes });
+        }
+    }
+
+    fn window_end(&self) -> Index {
+        self.commit.plus(self.params.window as usize)
+    }
+
+    /// The leader has accepted instances itself. Alone it is the majority.
+    #[inline]
+    fn propose_accepted(&mut self, out: &mut Outbox<Self>) {
+        match self.group.others().is_empty() {
+            true => self.on_accepted(self.group.id, self.state.promised, self.commit.next(), self.state.last(), out),
+            false => self.fill_window(out),
+        }
+    }
+
+    #[inline]
+    fn fill_window(&mut self, out: &mut Outbox<Self>) {
+        let end = self.window_end().min(self.state.last());
+        if self.sent < end {
+            self.send_open(self.sent.next(), end, out);
+            self.sent = end;
+        }
+    }
+
+    /// Sends each acceptor the open instances that it has not accepted, consecutive ones in one message.
+    fn send_open(&self, from: Index, end: Index, out: &mut Outbox<Self>) {
+        let (ballot, commit) = (self.state.promised, self.commit);
+        for to in self.group.others().iter() {
+            let is_open = |it: Instance<C>| it.ballot == ballot && !it.chosen && !it.acceptors.contains(to);
+            let mut first = from;
+            for index in (from.0..=end.next().0).map(Index) {
+                if index > end || !self.state.get(index).is_some_and(is_open) {
+                    if first < index {
+                        let entries = self.state.values(first, index.previous());
+                        out.send(to, Message::Accept { ballot, first, entries, commit });
+                    }
+                    first = index.next();
+                }
+            }
+        }
+    }
+
+    #[inline]
+    pub(super) fn on_accepted(
+        &mut self,
+        from: ReplicaId,
+        ballot: Ballot,
+        first: Index,
+        last: Index,
+        out: &mut Outbox<Self>,
+    ) {
+        if self.role != Role::Leader || ballot != self.state.promised || last <= self.commit {
+            return;
+        }
+        let (mut index, mut chosen) = (first, None);
+        while index <= last {
+            if let Some(run) = self.state.run_mut(index, last) {
+                index = run.last;
+                if run.ballot == ballot && !run.chosen {
+                    run.acceptors = run.acceptors.with(from);
+                    run.chosen = self.group.is_majority(run.acceptors.with(self.group.id));
+                    chosen = run.chosen.then_some(index).or(chosen);
+                }
+            }
+            index = index.next();
+        }
+        let Some(instance) = chosen else { return };
+        if !self.execute(out) {
+            return out.note(Why::ChosenAhead { instance, open: self.commit.next() });
+        }
+        out.note(Why::Chosen { instance: self.commit });
+        self.waiting.advance(self.commit, out);
+        self.fill_window(out);
+    }
+
+    pub(super) fn on_heartbeat(&mut self, out: &mut Outbox<Self>) {
+        out.send_all(self.group.others(), || Message::Commit { ballot: self.state.promised, commit: self.commit });
+        self.send_open(self.commit.next(), self.sent, out);
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+    }
+
+    pub(super) fn on_nack(&mut self, promised: Ballot, out: &mut Outbox<Self>) {
+        self.outbid_by = self.outbid_by.max(promised);
+        if self.role != Role::Follower && promised > self.state.promised {
+            out.note(Why::Outbid { ballot: self.state.promised, by: promised });
+            self.step_down(out);
+        }
+    }
+}

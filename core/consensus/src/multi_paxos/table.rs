@@ -1,0 +1,69 @@
+//! The parameters of Multi-Paxos, and its entry in the table of control planes.
+
+use super::Mistake;
+use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::table::{SESSIONS, SYNC, count};
+use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
+
+const WINDOW: u32 = 4_096;
+
+/// Multi-Paxos as people choose it.
+pub const ENTRY: Entry<Plan> = Entry {
+    key: "multi_paxos",
+    name: "Multi-Paxos",
+    summary: "Any replica may lead once a majority has promised its ballot; each log entry is chosen separately.",
+    source: "Lamport, Paxos Made Simple (2001), section 3; Chandra, Griesemer and Redstone, Paxos Made Live (2007)",
+    measure: Measure::Count,
+    params: PARAMS,
+    build: |values| {
+        let values = Keyed(PARAMS, values);
+        let window = values.get("window", Values::integer) as u32;
+        values.plan(AnyParams::MultiPaxos(Params { common: Common::of(values), window, mistake: Mistake::of(values) }))
+    },
+};
+
+const PARAMS: &[Param] = &[
+    NODES,
+    TIMEOUT_MIN,
+    TIMEOUT_MAX,
+    HEARTBEAT,
+    count("window", "The most instances that are proposed ahead of the last one applied.", 1, WINDOW as i64),
+    SNAPSHOT_ENTRIES,
+    reads(Reads::ReadIndex),
+    SYNC,
+    SESSIONS,
+    Mistake::PARAM,
+];
+
+/// How Multi-Paxos is set up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Params {
+    /// Timers, compaction and reads.
+    pub common: Common,
+    /// The most instances that are proposed ahead of the last one applied; from 1.
+    pub window: u32,
+    /// The rule that is broken.
+    pub mistake: Option<Mistake>,
+}
+
+impl Default for Params {
+    fn default() -> Self {
+        Self { common: Common::default(), window: WINDOW, mistake: None }
+    }
+}
+
+impl Settings for Params {
+    fn check(&self) -> Result<(), (&'static str, String)> {
+        self.common.check()
+    }
+
+    fn patience(&self) -> [Duration; 2] {
+        self.common.timeout
+    }
+
+    fn abilities(&self) -> Abilities {
+        Abilities::default()
+    }
+}

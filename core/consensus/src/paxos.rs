@@ -1,0 +1,203 @@
+//! Paxos: a majority chooses one value, once (`decree`).
+//!
+//! The first value that a control plane needs is who gets the lock. To carry a scheduler, the holder of the lock then has
+//! each batch of commands chosen by a decree of its own, with both phases, one after the other (`lock`). A replica that no
+//! longer hears the holder proposes itself in the next decree. This is the cost that Multi-Paxos saves.
+//!
+//! A decree is named by the place in the log at which its value begins. The term of an entry is the lock under which it was
+//! proposed, written like a ballot: `2.3` is the second lock, held by n3.
+//!
+//! Source: L. Lamport, "Paxos Made Simple" (2001), section 2.
+//!
+//! Left out: changes of the members, snapshots in pieces.
+
+mod table;
+mod profile;
+mod message;
+#[doc(hidden)]
+pub mod decree;
+mod lock;
+
+pub use decree::Acceptor;
+pub use message::{Message, Synod, Timer};
+pub use profile::{Mistake, PROFILE, Why};
+pub use table::{ENTRY, Params};
+
+use super::group::Group;
+use super::journal::Executor;
+use super::serve::{Serve as _, Waiting};
+use super::{
+    Ballot, Boot, Details, Edit, Entries, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaSet, ReplicaView,
+    Request, Role, Status, Stored, Term, Value,
+};
+use decree::Decree;
+use std::collections::BTreeMap;
+use switchyard_base::ids::ReplicaId;
+
+/// What survives a crash.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Storage<C, S> {
+    chosen: Journal<C, S>,
+    /// Of the decrees after `chosen`.
+    acceptors: BTreeMap<Index, Acceptor<Entries<C>>>,
+}
+
+impl<C, S> Default for Storage<C, S> {
+    fn default() -> Self {
+        Self { chosen: Journal::default(), acceptors: BTreeMap::new() }
+    }
+}
+
+/// A change of the storage.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Write<C, S> {
+    /// The acceptor of a decree.
+    Acceptor(Index, Acceptor<Entries<C>>),
+    /// Chosen values. They go to disk with the next promise, and spare a restart the learning.
+    Chosen(Edit<C, S>),
+}
+
+/// A replica that runs Paxos over commands `C` and snapshots `S`.
+#[derive(Clone, Debug, Hash)]
+pub struct Paxos<C, S> {
+    group: Group,
+    params: Params,
+    /// The mistake `any_value`.
+    adopts_any: bool,
+    /// Invariant: all of it is applied.
+    chosen: Executor<C, S>,
+    /// How much of `chosen` is on disk.
+    stored: Index,
+    /// Those after `chosen`.
+    decrees: BTreeMap<Index, Decree<Entries<C>>>,
+    role: Role,
+    /// A holder's entries that wait for the decree after the open one.
+    queue: Vec<Entry<C>>,
+    /// The last place that a holder has given to an entry.
+    assigned: Index,
+    waiting: Waiting,
+}
+
+impl<C: Value, S: Value> Protocol for Paxos<C, S> {
+    type Command = C;
+    type Snapshot = S;
+    type Message = Message<C, S>;
+    type Timer = Timer;
+    type Storage = Storage<C, S>;
+    type Write = Write<C, S>;
+    type Params = Params;
+    type Note = Why;
+
+    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
+        let (group, params) = (Group::of(&boot), boot.params);
+        let mut chosen = Executor::start(boot.storage.chosen, params.common.snapshot_entries, out);
+        chosen.execute(chosen.last(), out);
+        out.note(Why::Started { lock: Ballot(chosen.log().last_term()) });
+        params.common.set_timeout(Timer::Failure, out);
+        let mut decrees = BTreeMap::new();
+        for (index, acceptor) in boot.storage.acceptors {
+            decrees.insert(index, Decree::new(group, params.mistake, acceptor));
+        }
+        let (stored, waiting) = (chosen.last(), Waiting::default());
+        Self {
+            group,
+            params,
+            adopts_any: false,
+            chosen,
+            stored,
+            decrees,
+            role: Role::Follower,
+            queue: Vec::new(),
+            assigned: stored,
+            waiting,
+        }
+    }
+
+    fn break_rule(&mut self, mistake: &str) {
+        self.adopts_any = mistake == "any_value";
+    }
+
+    fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
+        match message {
+            Message::Synod(decree, message) => self.on_synod(from, decree, message, out),
+            Message::Alive { lock, last } => self.on_alive(from, lock, last, out),
+            Message::Learn { last } => out.send(from, Message::Values(self.chosen.after(last))),
+            Message::Values(values) => self.on_values(from, values, out),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
+        match (timer, self.role) {
+            (Timer::Failure, Role::Follower | Role::Candidate) => self.campaign(out),
+            (Timer::Retry, Role::Leader) => self.in_decree(self.open(), out, Decree::retry),
+            (Timer::Heartbeat, Role::Leader | Role::Candidate) => self.on_heartbeat(out),
+            _ => {}
+        }
+    }
+
+    fn on_request(&mut self, request: Request<C, S>, out: &mut Outbox<Self>) {
+        self.serve(request, self.params.common.reads, out);
+    }
+
+    fn status(&self) -> Status {
+        let lock = self.lock();
+        let known = match self.role {
+            Role::Follower => lock != Ballot::NONE && lock.owner() != self.group.id,
+            role => role == Role::Leader,
+        };
+        self.chosen.status(self.role, lock.0, known.then(|| lock.owner()))
+    }
+
+    fn term_at(&self, index: Index) -> Option<Term> {
+        self.chosen.log().term_at(index)
+    }
+
+    fn entry(&self, index: Index) -> Option<&Entry<C>> {
+        self.chosen.log().get(index)
+    }
+
+    /// The log has chosen values only, and their agreement is checked anyway.
+    fn has_one_past(&self) -> bool {
+        false
+    }
+
+    fn broken(&self) -> Option<Invariant> {
+        let Acceptor { promised, accepted } = &self.decrees.get(&self.open())?.acceptor;
+        // This mistake causes that state on purpose. The run goes on, to show the two chosen values that can follow.
+        let on_purpose = self.params.mistake == Some(Mistake::AcceptWithoutPromise);
+        (accepted.as_ref()?.0 > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
+    }
+
+    fn view(&self) -> ReplicaView {
+        ReplicaView::of(self, self.group, self.decrees.get(&self.open()).map_or(ReplicaSet::EMPTY, Decree::answers))
+    }
+
+    fn details(&self) -> Option<Details> {
+        let acceptor = self.decrees.get(&self.open()).map(|decree| decree.acceptor.clone()).unwrap_or_default();
+        let accepted = acceptor.accepted.map_or(Ballot::NONE, |(ballot, _)| ballot);
+        Some(Details {
+            part: match self.role {
+                Role::Leader => "lock holder",
+                Role::Follower => "acceptor",
+                _ => "proposer",
+            },
+            durable: vec![("promised", acceptor.promised.into()), ("accepted", accepted.into())],
+            volatile: vec![("decree", self.open().into()), ("lock", self.lock().into())],
+            chosen: Vec::new(),
+        })
+    }
+
+    fn write(storage: &mut Storage<C, S>, write: Write<C, S>) {
+        match write {
+            Write::Acceptor(decree, acceptor) => drop(storage.acceptors.insert(decree, acceptor)),
+            Write::Chosen(edit) => {
+                storage.chosen.edit(edit);
+                storage.acceptors.retain(|decree, _| *decree > storage.chosen.log.last_index());
+            }
+        }
+    }
+
+    fn stored(storage: &Storage<C, S>) -> Stored {
+        storage.chosen.stored(storage.chosen.log.last_term())
+    }
+}

@@ -1,0 +1,176 @@
+//! Single-decree Paxos: proposer, acceptor and learner of one value ("Paxos Made Simple", sections 2.2 to 2.5).
+
+use super::{Mistake, Synod, Why};
+use crate::group::Group;
+use crate::{Ballot, ReplicaSet};
+use switchyard_base::ids::ReplicaId;
+
+/// What an acceptor must not forget.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Acceptor<V> {
+    /// No lower ballot is accepted.
+    pub promised: Ballot,
+    /// The last proposal that was accepted.
+    pub accepted: Option<(Ballot, V)>,
+}
+
+/// What a decree wants done.
+pub enum Step<V> {
+    Persist(Acceptor<V>),
+    Send(ReplicaSet, Synod<V>),
+    Note(Why),
+    /// The attempt was outbid: the next one is due after a random time, or two proposers outbid each other for ever.
+    BackOff,
+}
+
+/// One ballot of a proposer.
+#[derive(Clone, Debug, Hash)]
+struct Attempt<V> {
+    ballot: Ballot,
+    own_value: V,
+    /// The accepted proposal with the highest ballot among the promises.
+    highest: Option<(Ballot, V)>,
+    /// The value of phase 2, once that has begun.
+    proposed: Option<V>,
+    /// The acceptors that have agreed in the present phase.
+    answers: ReplicaSet,
+}
+
+/// One replica's part in choosing one value.
+#[derive(Clone, Debug, Hash)]
+pub struct Decree<V> {
+    group: Group,
+    mistake: Option<Mistake>,
+    /// The mistake `any_value`: the first value that a promise reports is kept.
+    pub(super) adopts_any: bool,
+    pub acceptor: Acceptor<V>,
+    /// The highest ballot in a message.
+    seen: Ballot,
+    attempt: Option<Attempt<V>>,
+    pub chosen: Option<V>,
+}
+
+impl<V: Clone> Decree<V> {
+    pub fn new(group: Group, mistake: Option<Mistake>, acceptor: Acceptor<V>) -> Self {
+        Self { group, mistake, adopts_any: false, acceptor, seen: Ballot::NONE, attempt: None, chosen: None }
+    }
+
+    pub fn answers(&self) -> ReplicaSet {
+        self.attempt.as_ref().map_or(ReplicaSet::EMPTY, |attempt| attempt.answers)
+    }
+
+    pub fn is_proposing(&self) -> bool {
+        self.attempt.is_some()
+    }
+
+    pub fn propose(&mut self, own_value: V, steps: &mut Vec<Step<V>>) {
+        let owner = if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
+        let ballot = self.acceptor.promised.max(self.seen).outbid(owner);
+        steps.push(Step::Note(Why::Prepared { ballot }));
+        self.attempt = Some(Attempt { ballot, own_value, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
+        self.broadcast(Synod::Prepare { ballot }, steps);
+    }
+
+    pub fn retry(&mut self, steps: &mut Vec<Step<V>>) {
+        if let Some(attempt) = self.attempt.take() {
+            self.propose(attempt.own_value, steps);
+        }
+    }
+
+    /// Asks the acceptors again that have not answered, unless the ballot is outbid.
+    pub fn resend(&mut self, steps: &mut Vec<Step<V>>) {
+        let Some(attempt) = self.attempt.as_ref().filter(|attempt| attempt.ballot >= self.seen) else { return };
+        let ballot = attempt.ballot;
+        let message =
+            attempt.proposed.clone().map_or(Synod::Prepare { ballot }, |value| Synod::Accept { ballot, value });
+        steps.push(Step::Send(self.group.others().difference(attempt.answers), message));
+    }
+
+    pub fn on_message(&mut self, from: ReplicaId, message: Synod<V>, steps: &mut Vec<Step<V>>) {
+        let promised = self.acceptor.promised;
+        let answer = match message {
+            Synod::Prepare { ballot } | Synod::Accept { ballot, .. } if ballot < promised => {
+                steps.push(Step::Note(Why::Refused { ballot, promised }));
+                Synod::Nack { ballot, promised }
+            }
+            Synod::Prepare { ballot } => self.promise(ballot, steps),
+            Synod::Accept { ballot, value } => self.accept(ballot, value, steps),
+            Synod::Promise { ballot, accepted } => return self.on_promise(from, ballot, accepted, steps),
+            Synod::Accepted { ballot } => return self.on_accepted(from, ballot, steps),
+            Synod::Nack { promised, .. } => return self.see(promised, steps),
+            Synod::Chosen { value } => {
+                (self.chosen, self.attempt) = (Some(value), None);
+                return;
+            }
+        };
+        match from == self.group.id {
+            true => self.on_message(from, answer, steps),
+            false => steps.push(Step::Send(ReplicaSet::EMPTY.with(from), answer)),
+        }
+    }
+
+    fn broadcast(&mut self, message: Synod<V>, steps: &mut Vec<Step<V>>) {
+        steps.push(Step::Send(self.group.others(), message.clone()));
+        self.on_message(self.group.id, message, steps);
+    }
+
+    fn see(&mut self, ballot: Ballot, steps: &mut Vec<Step<V>>) {
+        if self.attempt.as_ref().is_some_and(|attempt| (self.seen..ballot).contains(&attempt.ballot)) {
+            steps.push(Step::BackOff);
+        }
+        self.seen = self.seen.max(ballot);
+    }
+
+    fn promise(&mut self, ballot: Ballot, steps: &mut Vec<Step<V>>) -> Synod<V> {
+        self.see(ballot, steps);
+        if ballot > self.acceptor.promised {
+            self.acceptor.promised = ballot;
+            steps.push(Step::Note(Why::Promised { ballot }));
+            if self.mistake != Some(Mistake::PromiseForgotten) {
+                steps.push(Step::Persist(self.acceptor.clone()));
+            }
+        }
+        Synod::Promise { ballot, accepted: self.acceptor.accepted.clone() }
+    }
+
+    fn accept(&mut self, ballot: Ballot, value: V, steps: &mut Vec<Step<V>>) -> Synod<V> {
+        self.see(ballot, steps);
+        if self.mistake != Some(Mistake::AcceptWithoutPromise) {
+            self.acceptor.promised = ballot;
+        }
+        if self.acceptor.accepted.replace((ballot, value)).is_none_or(|(before, _)| before != ballot) {
+            steps.push(Step::Persist(self.acceptor.clone()));
+        }
+        Synod::Accepted { ballot }
+    }
+
+    fn on_promise(&mut self, from: ReplicaId, ballot: Ballot, accepted: Option<(Ballot, V)>, steps: &mut Vec<Step<V>>) {
+        let Some(attempt) = self.attempt.as_mut().filter(|it| it.ballot == ballot && it.proposed.is_none()) else {
+            return;
+        };
+        attempt.answers = attempt.answers.with(from);
+        let is_higher = accepted.as_ref().map(|it| it.0) > attempt.highest.as_ref().map(|it| it.0);
+        if is_higher && !(self.adopts_any && attempt.highest.is_some()) {
+            attempt.highest = accepted;
+        }
+        if !self.group.is_majority(attempt.answers) {
+            return;
+        }
+        let adopted = attempt.highest.take().filter(|_| self.mistake != Some(Mistake::OwnValue));
+        steps.extend(adopted.as_ref().map(|&(ballot, _)| Step::Note(Why::Adopted { ballot })));
+        let value = adopted.map_or_else(|| attempt.own_value.clone(), |(_, value)| value);
+        (attempt.proposed, attempt.answers) = (Some(value.clone()), ReplicaSet::EMPTY);
+        self.broadcast(Synod::Accept { ballot, value }, steps);
+    }
+
+    fn on_accepted(&mut self, from: ReplicaId, ballot: Ballot, steps: &mut Vec<Step<V>>) {
+        let Some(attempt) = self.attempt.as_mut().filter(|it| it.ballot == ballot && it.proposed.is_some()) else {
+            return;
+        };
+        attempt.answers = attempt.answers.with(from);
+        if let Some(value) = attempt.proposed.take_if(|_| self.group.is_majority(attempt.answers)) {
+            steps.push(Step::Note(Why::Chosen { ballot, acceptors: attempt.answers }));
+            self.broadcast(Synod::Chosen { value }, steps);
+        }
+    }
+}

@@ -1,0 +1,188 @@
+//! One decree after the other: the lock, and the commands of its holder.
+//!
+//! A replica proposes only in the decree right after the values that it knows. So a command is chosen only while the lock
+//! under which it was proposed is the latest.
+
+use super::decree::{Decree, Step};
+use super::{Acceptor, Message, Paxos, Synod, Timer, Why, Write};
+use crate::serve::{Serve, Waiting};
+use crate::{Ballot, Edit, Entries, Entry, Index, Outbox, Payload, Role, Suffix, Value};
+use switchyard_base::ids::ReplicaId;
+
+impl<C: Value, S: Value> Serve for Paxos<C, S> {
+    fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        self.assigned = self.assigned.plus(entries.len());
+        self.queue.extend_from_slice(&entries);
+        self.propose_queue(out);
+    }
+
+    fn campaign(&mut self, out: &mut Outbox<Self>) {
+        out.note(Why::WantsLock { lock: self.lock(), decree: self.open() });
+        self.role = Role::Candidate;
+        self.params.common.set_timeout(Timer::Failure, out);
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+        let value = Entries::one(Entry { term: self.lock().outbid(self.group.id).0, payload: Payload::Noop });
+        self.in_decree(self.open(), out, |decree, steps| decree.propose(value, steps));
+    }
+
+    fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
+        if let Some(edit) = self.chosen.compact(index, state) {
+            out.note(Why::Compacted { index });
+            out.persist(Write::Chosen(edit));
+            self.stored = self.stored.max(index);
+        }
+    }
+
+    fn waiting(&mut self) -> &mut Waiting {
+        &mut self.waiting
+    }
+
+    fn next_index(&self) -> Index {
+        self.assigned.next()
+    }
+}
+
+impl<C: Value, S: Value> Paxos<C, S> {
+    pub(super) fn lock(&self) -> Ballot {
+        Ballot(self.chosen.log().last_term())
+    }
+
+    /// The first decree whose value is not known.
+    pub(super) fn open(&self) -> Index {
+        self.chosen.last().next()
+    }
+
+    /// Calls a handler of a decree, and does what it wants done.
+    pub(super) fn in_decree(
+        &mut self,
+        index: Index,
+        out: &mut Outbox<Self>,
+        handler: impl FnOnce(&mut Decree<Entries<C>>, &mut Vec<Step<Entries<C>>>),
+    ) {
+        let mut steps = Vec::new();
+        let new = || Decree::new(self.group, self.params.mistake, Acceptor::default());
+        let decree = self.decrees.entry(index).or_insert_with(new);
+        decree.adopts_any = self.adopts_any;
+        handler(decree, &mut steps);
+        self.perform(index, steps, out);
+    }
+
+    fn perform(&mut self, index: Index, steps: Vec<Step<Entries<C>>>, out: &mut Outbox<Self>) {
+        for step in steps {
+            match step {
+                Step::Persist(acceptor) => {
+                    if out.is_whole() && self.stored < self.chosen.last() {
+                        out.persist(Write::Chosen(Edit::Replace(self.chosen.after(self.stored))));
+                        self.stored = self.chosen.last();
+                    }
+                    out.persist(Write::Acceptor(index, acceptor));
+                }
+                Step::Send(receivers, message) => out.send_all(receivers, || Message::Synod(index, message.clone())),
+                Step::Note(why) => out.note(why),
+                Step::BackOff => self.params.common.set_timeout(Timer::Retry, out),
+            }
+        }
+        if self.decrees.get(&self.open()).is_some_and(|decree| decree.chosen.is_some()) {
+            self.advance(self.lock(), out);
+        }
+    }
+
+    pub(super) fn on_synod(
+        &mut self,
+        from: ReplicaId,
+        index: Index,
+        message: Synod<Entries<C>>,
+        out: &mut Outbox<Self>,
+    ) {
+        let asks = matches!(message, Synod::Prepare { .. } | Synod::Accept { .. });
+        if index >= self.open() {
+            if asks && self.role == Role::Follower {
+                self.params.common.set_timeout(Timer::Failure, out);
+            }
+            self.in_decree(index, out, |decree, steps| decree.on_message(from, message, steps));
+        } else if asks {
+            out.send(from, Message::Values(self.chosen.after(index.previous())));
+        }
+    }
+
+    pub(super) fn on_values(&mut self, from: ReplicaId, values: Box<Suffix<C, S>>, out: &mut Outbox<Self>) {
+        let joins = values.checkpoint.is_some() || values.previous <= self.chosen.last();
+        if !joins || values.last() <= self.chosen.last() {
+            return;
+        }
+        out.note(Why::Learned { index: values.last(), from });
+        let lock = self.lock();
+        // A host has to see each entry of its own leadership applied, and a snapshot skips them.
+        if self.role == Role::Leader && values.previous > self.chosen.last() {
+            self.follow(out);
+        }
+        self.chosen.replace(values, out);
+        self.advance(lock, out);
+    }
+
+    /// Applies the values that are known. `before` is the lock as it was without them.
+    fn advance(&mut self, before: Ballot, out: &mut Outbox<Self>) {
+        while let Some(value) = self.decrees.get_mut(&self.open()).and_then(|decree| decree.chosen.take()) {
+            self.chosen.append(value);
+        }
+        let (lock, last) = (self.lock(), self.chosen.last());
+        self.decrees.retain(|decree, _| *decree > last);
+        self.chosen.execute(last, out);
+        out.cancel_timer(Timer::Retry);
+        match self.role {
+            Role::Candidate if lock == before.outbid(self.group.id) => {
+                out.note(Why::HoldsLock { lock });
+                (self.role, self.assigned) = (Role::Leader, last);
+                out.cancel_timer(Timer::Failure);
+                out.lead(lock.0);
+            }
+            _ if lock != before => self.follow(out),
+            Role::Candidate => self.campaign(out),
+            Role::Leader => {
+                self.waiting.advance(last, out);
+                self.propose_queue(out);
+            }
+            _ => {}
+        }
+    }
+
+    fn follow(&mut self, out: &mut Outbox<Self>) {
+        out.note(Why::Follows { lock: self.lock(), holder: self.lock().owner() });
+        self.role = Role::Follower;
+        self.queue.clear();
+        self.waiting.abandon(out);
+        out.cancel_timer(Timer::Heartbeat);
+        self.params.common.set_timeout(Timer::Failure, out);
+    }
+
+    fn propose_queue(&mut self, out: &mut Outbox<Self>) {
+        if !self.queue.is_empty() && !self.decrees.get(&self.open()).is_some_and(Decree::is_proposing) {
+            let value = self.queue.drain(..).collect();
+            self.in_decree(self.open(), out, |decree, steps| decree.propose(value, steps));
+        }
+    }
+
+    pub(super) fn on_heartbeat(&mut self, out: &mut Outbox<Self>) {
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+        if self.role == Role::Leader {
+            out.send_all(self.group.others(), || Message::Alive { lock: self.lock(), last: self.chosen.last() });
+        }
+        self.in_decree(self.open(), out, Decree::resend);
+    }
+
+    pub(super) fn on_alive(&mut self, from: ReplicaId, lock: Ballot, last: Index, out: &mut Outbox<Self>) {
+        if lock < self.lock() {
+            return out.send(from, Message::Values(self.chosen.after(last)));
+        }
+        if self.role != Role::Leader {
+            self.params.common.set_timeout(Timer::Failure, out);
+        }
+        if last > self.chosen.last() {
+            // The holder is alive and ahead, so the decree in which a candidate asks for the lock is over.
+            if self.role == Role::Candidate && lock == self.lock() {
+                self.follow(out);
+            }
+            out.send(from, Message::Learn { last: self.chosen.last() });
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! The messages and timers of Paxos.
+
+use crate::profile::kinds;
+use crate::{Alarm, Ballot, Entries, Index, Named, Suffix};
+
+/// A message about one decree over values `V`.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(missing_docs)]
+pub enum Synod<V> {
+    /// Phase 1a.
+    Prepare { ballot: Ballot },
+    /// Phase 1b.
+    Promise { ballot: Ballot, accepted: Option<(Ballot, V)> },
+    /// Phase 2a.
+    Accept { ballot: Ballot, value: V },
+    /// Phase 2b.
+    Accepted { ballot: Ballot },
+    /// A majority has accepted `value` in one ballot.
+    Chosen { value: V },
+    /// Refuses `ballot`.
+    Nack { ballot: Ballot, promised: Ballot },
+}
+
+/// A message.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(missing_docs)]
+pub enum Message<C, S> {
+    /// About the decree at this place.
+    Synod(Index, Synod<Entries<C>>),
+    /// The holder's heartbeat, with the end of its log.
+    Alive { lock: Ballot, last: Index },
+    /// Asks for the chosen values after `last`.
+    Learn { last: Index },
+    /// Chosen values.
+    Values(Box<Suffix<C, S>>),
+}
+
+kinds! {
+    Message::Synod(_, Synod::Prepare { .. }) => Prepare, Ask, None;
+    Message::Synod(_, Synod::Promise { .. }) => Promise, Vote, Some(true);
+    Message::Synod(_, Synod::Accept { .. }) => Accept, Replicate, None;
+    Message::Synod(_, Synod::Accepted { .. }) => Accepted, Acknowledge, Some(true);
+    Message::Synod(_, Synod::Chosen { .. }) => Chosen, Replicate, None;
+    Message::Synod(_, Synod::Nack { .. }) => Nack, Vote, Some(false);
+    Message::Alive { .. } => Alive, Beat, None;
+    Message::Learn { .. } => Learn, StateReply, None;
+    Message::Values(_) => Values, State, None;
+}
+
+/// A timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// The holder was not heard, or an attempt at the lock led to nothing.
+    Failure,
+    /// A holder that was outbid tries a higher ballot.
+    Retry,
+    /// A proposer repeats what is not answered, and the holder says that it is alive.
+    Heartbeat,
+}
+
+impl Named for Timer {
+    fn alarm(&self) -> Alarm {
+        match self {
+            Self::Failure => Alarm::Election,
+            Self::Retry => Alarm::Other,
+            Self::Heartbeat => Alarm::Heartbeat,
+        }
+    }
+}

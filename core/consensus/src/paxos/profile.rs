@@ -1,0 +1,66 @@
+//! The profile of Paxos: its terminology, the reasons of its decisions, and its mistakes.
+
+use crate::Milestone::{Became, Committed, Other, Voted};
+use crate::profile::{mistakes, reasons};
+use crate::{Ballot, Index, Invariant, Numbering, Profile, ReplicaSet, Role};
+use switchyard_base::ids::ReplicaId;
+
+/// Paxos for readers.
+pub const PROFILE: Profile = Profile {
+    numbering: Numbering::Ballots,
+    rosetta: [
+        "lock",
+        "lock holder",
+        "acceptor",
+        "decree",
+        "Prepare, with itself as the value",
+        "any node",
+        "adopted in a new ballot",
+        "Prepare, Accept, Chosen",
+        "chosen up to",
+        "5 (n − 1)",
+        "2, to a majority",
+        "2",
+        "5 (n − 1)",
+        "2",
+    ],
+    failover: ["decree", "decree", "first write"],
+    promises: &[Invariant::PeriodOrder],
+    mistakes: MISTAKES,
+    reasons: REASONS,
+};
+
+mistakes! {
+    PromiseForgotten "promise_forgotten" [StateMachineSafety, LeaderCompleteness] "What if the promise were not on disk?";
+    OwnValue "own_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer kept its own value?";
+    AcceptWithoutPromise "accept_without_promise" [StateMachineSafety, LeaderCompleteness] "What if accepting a ballot did not promise it too?";
+    SameBallot "same_ballot" [StateMachineSafety, LeaderCompleteness] "What if two proposers could use the same ballot?";
+    {
+        "any_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer adopted any accepted value, whatever its ballot?";
+    }
+}
+
+reasons! { "PaxosWhy":
+    Started { lock: Ballot } => Became(Role::Follower, lock.0),
+        "{node} starts as an acceptor; the last lock on its disk is {lock}";
+    WantsLock { lock: Ballot, decree: Index } => Became(Role::Candidate, lock.0),
+        "{node} proposes in decree {decree} that it gets the lock";
+    Prepared { ballot: Ballot } => Other,
+        "{node} asks for promises in ballot {ballot}";
+    Promised { ballot: Ballot } => Other,
+        "{node} promises ballot {ballot}: it has promised none that is higher in this decree";
+    Refused { ballot: Ballot, promised: Ballot } => Voted { binds: false },
+        "{node} refuses ballot {ballot}: it has promised {promised}";
+    Adopted { ballot: Ballot } => Other,
+        "{node} proposes the value of ballot {ballot}: it may have been chosen already";
+    Chosen { ballot: Ballot, acceptors: ReplicaSet } => Committed,
+        "{node} knows that the value of ballot {ballot} is chosen: {acceptors} accepted it";
+    HoldsLock { lock: Ballot } => Became(Role::Leader, lock.0),
+        "{node} gets lock {lock}: a majority chose it";
+    Follows { lock: Ballot, holder: ReplicaId } => Became(Role::Follower, lock.0),
+        "{node} knows that {holder} has lock {lock}";
+    Learned { index: Index, from: ReplicaId } => Other,
+        "{node} learns the chosen values up to {index} from {from}";
+    Compacted { index: Index } => Other,
+        "{node} replaces the values up to {index} by a snapshot";
+}

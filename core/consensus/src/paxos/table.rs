@@ -1,0 +1,57 @@
+//! The parameters of Paxos, and its entry in the table of control planes.
+
+use super::Mistake;
+use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::table::{SESSIONS, SYNC};
+use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure, Param};
+
+/// Paxos as people choose it.
+pub const ENTRY: Entry<Plan> = Entry {
+    key: "paxos",
+    name: "Paxos",
+    summary: "Two phases choose one value: first who gets the lock, then each batch of the holder's commands.",
+    source: "Lamport, Paxos Made Simple (2001), section 2",
+    measure: Measure::Count,
+    params: PARAMS,
+    build: |values| {
+        let values = Keyed(PARAMS, values);
+        values.plan(AnyParams::Paxos(Params { common: Common::of(values), mistake: Mistake::of(values) }))
+    },
+};
+
+const PARAMS: &[Param] = &[
+    NODES,
+    TIMEOUT_MIN,
+    TIMEOUT_MAX,
+    HEARTBEAT,
+    SNAPSHOT_ENTRIES,
+    reads(Reads::ReadIndex),
+    SYNC,
+    SESSIONS,
+    Mistake::PARAM,
+];
+
+/// How Paxos is set up.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Params {
+    /// Timers, compaction and reads.
+    pub common: Common,
+    /// The rule that is broken.
+    pub mistake: Option<Mistake>,
+}
+
+impl Settings for Params {
+    fn check(&self) -> Result<(), (&'static str, String)> {
+        self.common.check()
+    }
+
+    fn patience(&self) -> [Duration; 2] {
+        self.common.timeout
+    }
+
+    fn abilities(&self) -> Abilities {
+        Abilities::default()
+    }
+}

@@ -1,0 +1,258 @@
+//! Primary-backup with a lease and a view service: f + 1 copies survive f failures, if clocks and the service can be trusted.
+//!
+//! The last control node is the view service (`service`). It names a primary and its backups; the other servers are spares.
+//! A write is committed when every backup has it (`replication`). The primary serves only while it holds a lease, which it
+//! renews by its pings (`lease`), and the service names no other primary before that lease is over.
+//!
+//! The service is a single point of failure: without it the lease runs out. A view stays until its primary has acknowledged
+//! it, so the loss of a member before that stops the system until the member returns.
+//!
+//! Sources: C. Gray and D. Cheriton, "Leases" (SOSP 1989); W. Lin and others, "PacificA" (2008); the view service of MIT's
+//! course 6.824 (2013 to 2015).
+//!
+//! Left out: a replicated service, the transfer of state in pieces.
+
+mod table;
+mod profile;
+mod message;
+mod service;
+mod lease;
+mod replication;
+
+pub use message::{Message, Timer, View};
+pub use profile::{Mistake, PROFILE, Why};
+pub use table::{ENTRY, Params};
+
+use super::group::{Acks, Group};
+use super::journal::Executor;
+use super::serve::{Serve as _, Waiting};
+use super::{
+    Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, Reads, ReplicaSet, ReplicaView, Request,
+    Role, Status, Stored, Term, Value, Votes,
+};
+use lease::Lease;
+use service::Service;
+use switchyard_base::ids::ReplicaId;
+
+/// What survives a crash besides the log.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Durable {
+    #[doc(hidden)]
+    pub view: View,
+    /// At a backup: the latest view whose state it has. At the primary: the latest view whose state every backup has.
+    /// At the view service: the latest view that the primary has acknowledged.
+    #[doc(hidden)]
+    pub complete: Term,
+    /// How often a server was started. It keeps the pings of two lives apart.
+    #[doc(hidden)]
+    pub starts: u64,
+}
+
+/// What survives a crash.
+pub type Storage<C, S> = (Durable, Journal<C, S>);
+
+/// A change of the storage.
+pub type Write<C, S> = (Durable, Option<Edit<C, S>>);
+
+/// A server or the view service, over commands `C` and snapshots `S`.
+#[derive(Clone, Debug, Hash)]
+pub struct PrimaryBackup<C, S> {
+    group: Group,
+    params: Params,
+    durable: Durable,
+    /// In use at the view service only.
+    #[doc(hidden)]
+    pub service: Service,
+    #[doc(hidden)]
+    pub log: Executor<C, S>,
+    #[doc(hidden)]
+    pub lease: Lease,
+    /// True while it is primary, every backup has its state, and its lease runs.
+    serving: bool,
+    /// The backups that have sent Synced in this view.
+    synced: ReplicaSet,
+    acks: Acks,
+    /// The end of the log at the last ping: what is unacknowledged of it at the next is sent again.
+    overdue: Index,
+    /// The commit index that backups were told last.
+    told: Index,
+    waiting: Waiting,
+}
+
+impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
+    type Command = C;
+    type Snapshot = S;
+    type Message = Message<C, S>;
+    type Timer = Timer;
+    type Storage = Storage<C, S>;
+    type Write = Write<C, S>;
+    type Params = Params;
+    type Note = Why;
+
+    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
+        let (group, params) = (Group::of(&boot), boot.params);
+        let (durable, journal) = boot.storage;
+        let log = Executor::start(journal, params.snapshot_entries, out);
+        out.note(Why::Started { view: durable.view.number });
+        let mut node = Self {
+            group,
+            params,
+            durable,
+            service: Service::default(),
+            overdue: log.last(),
+            log,
+            lease: Lease::after(durable.starts << 32),
+            serving: false,
+            synced: ReplicaSet::EMPTY,
+            acks: Acks::default(),
+            told: Index::ZERO,
+            waiting: Waiting::default(),
+        };
+        match node.is_service() {
+            true => node.start_service(out),
+            false => node.start_server(out),
+        }
+        node
+    }
+
+    fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
+        let own = self.durable.view.number;
+        match message {
+            Message::Ping { view, ping } if self.is_service() => self.on_ping(from, view, ping, out),
+            _ if self.is_service() => {}
+            Message::Sync { view: View { number: view, .. }, .. } | Message::Replicate { view, .. } if view < own => {
+                out.note(Why::Refused { primary: from, view, current: own });
+                out.send(from, Message::Stale { view: own });
+            }
+            Message::View { view, lease, ping } if view.number >= own => self.on_view(view, lease, ping, out),
+            Message::Sync { view, log, commit } => self.on_sync(view, log, commit, out),
+            Message::Synced { view } if view == own && self.is_primary() => self.on_synced(from, out),
+            Message::Replicate { view, first, entries, commit } if view == own && self.is_complete() => {
+                self.on_replicate(from, first, entries, commit, out);
+            }
+            Message::Replicated { view, index } if view == own && self.is_primary() => {
+                self.on_replicated(from, index, out)
+            }
+            Message::Stale { view } if view > own => self.on_lapsed(self.lease.granted, out),
+            _ => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
+        match (timer, self.is_service()) {
+            (Timer::Ping, false) => self.ping(out),
+            (Timer::Hold(ping), false) => self.on_lapsed(ping, out),
+            (Timer::Tick, true) => self.on_tick(out),
+            (Timer::Lease, true) => self.on_lease_over(out),
+            (Timer::Silent(server), true) => self.service.alive = self.service.alive.without(server),
+            _ => {}
+        }
+    }
+
+    fn on_request(&mut self, request: Request<C, S>, out: &mut Outbox<Self>) {
+        self.serve(request, Reads::Lease, out);
+    }
+
+    fn status(&self) -> Status {
+        let role = match (self.serving, self.is_primary()) {
+            (true, _) => Role::Leader,
+            (false, true) => Role::Candidate,
+            (false, false) => Role::Follower,
+        };
+        self.log.status(role, self.durable.view.number, self.durable.view.primary)
+    }
+
+    fn term_at(&self, index: Index) -> Option<Term> {
+        self.log.log().term_at(index)
+    }
+
+    fn entry(&self, index: Index) -> Option<&Entry<C>> {
+        self.log.log().get(index)
+    }
+
+    /// A primary that restarts stays in its view. It can reuse the index of a write that it never sent.
+    fn has_one_past(&self) -> bool {
+        false
+    }
+
+    fn broken(&self) -> Option<Invariant> {
+        (self.durable.complete > self.durable.view.number).then_some(Invariant::PeriodOrder)
+    }
+
+    fn lease(&self) -> Option<Timer> {
+        match self.is_service() {
+            true => self.service.leased.then_some(Timer::Lease),
+            false => self.lease.runs().then_some(Timer::Hold(self.lease.granted)),
+        }
+    }
+
+    fn view(&self) -> ReplicaView {
+        let backups = if self.is_primary() { self.durable.view.backups } else { ReplicaSet::EMPTY };
+        let peers = self.acks.views(backups, self.log.last());
+        ReplicaView {
+            peers,
+            votes: Votes::default(),
+            lease: self.serving,
+            ..ReplicaView::of(self, self.group, self.synced)
+        }
+    }
+
+    fn details(&self) -> Option<Details> {
+        let View { number, primary, backups } = self.durable.view;
+        let primary: ReplicaSet = primary.into_iter().collect();
+        let mut durable = vec![("view", number.into()), ("primary", primary.into()), ("backups", backups.into())];
+        let mut volatile = vec![("lease", self.lease().is_some().into())];
+        if self.is_service() {
+            durable.push(("acked", self.is_complete().into()));
+            volatile.push(("alive", self.service.alive.into()));
+        } else {
+            durable.push(("lastIndex", self.log.last().into()));
+            volatile.push(("commit", self.log.commit().into()));
+        }
+        let part = match () {
+            () if self.is_service() => "view service",
+            () if self.serving => "primary",
+            () if !self.durable.view.members().contains(self.group.id) => "spare",
+            () if !self.is_complete() => "syncing",
+            () if self.is_primary() => "no lease",
+            () => "backup",
+        };
+        Some(Details { part, durable, volatile, chosen: Vec::new() })
+    }
+
+    fn write(storage: &mut Storage<C, S>, (durable, edit): Write<C, S>) {
+        storage.0 = durable;
+        if let Some(edit) = edit {
+            storage.1.edit(edit);
+        }
+    }
+
+    fn stored((durable, journal): &Storage<C, S>) -> Stored {
+        journal.stored(durable.view.number)
+    }
+}
+
+impl<C: Value, S: Value> PrimaryBackup<C, S> {
+    /// Sets the state that an exercise starts from: the server holds a lease from its last ping.
+    #[doc(hidden)]
+    pub fn assume_lease(&mut self) {
+        self.lease.granted = self.lease.sent;
+        self.serving = self.is_primary();
+    }
+
+    fn service_id(&self) -> ReplicaId {
+        self.group.all.iter().last().unwrap_or(self.group.id)
+    }
+
+    fn is_service(&self) -> bool {
+        self.service_id() == self.group.id
+    }
+
+    fn is_primary(&self) -> bool {
+        self.durable.view.primary == Some(self.group.id)
+    }
+
+    fn is_complete(&self) -> bool {
+        self.durable.complete == self.durable.view.number
+    }
+}

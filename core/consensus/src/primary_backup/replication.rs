@@ -1,0 +1,126 @@
+//! A primary and its backups: the whole state once a view, then each write.
+
+use super::{Message, Mistake, PrimaryBackup, View, Why};
+use crate::serve::{Serve, Waiting};
+use crate::{Edit, Entries, Index, Outbox, Suffix, Value};
+use switchyard_base::ids::ReplicaId;
+
+impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
+    fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        let View { number: view, backups, .. } = self.durable.view;
+        let (first, commit) = (self.log.last().next(), self.log.commit());
+        out.send_all(backups, || Message::Replicate { view, first, entries: entries.clone(), commit });
+        self.told = commit;
+        self.append(entries, out);
+        self.count_acks(out);
+    }
+
+    /// The service alone decides who leads: all that a server can do is ping.
+    fn campaign(&mut self, out: &mut Outbox<Self>) {
+        if !self.is_service() {
+            self.ping(out);
+        }
+    }
+
+    fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
+        if let Some(edit) = self.log.compact(index, state) {
+            out.note(Why::Compacted { index });
+            out.persist((self.durable, Some(edit)));
+        }
+    }
+
+    fn waiting(&mut self) -> &mut Waiting {
+        &mut self.waiting
+    }
+}
+
+impl<C: Value, S: Value> PrimaryBackup<C, S> {
+    fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        out.persist_with(|| (self.durable, Some(Edit::Append(entries.clone()))));
+        self.log.append(entries);
+    }
+
+    /// Sends each backup what it is not known to have.
+    pub(super) fn resend(&mut self, out: &mut Outbox<Self>) {
+        let (view, commit, last) = (self.durable.view, self.log.commit(), self.log.last());
+        if !self.is_complete() {
+            let sync = || Message::Sync { view, log: self.log.after(Index::ZERO), commit };
+            out.send_all(view.backups.difference(self.synced), sync);
+            return self.count_synced(out);
+        }
+        let is_idle = self.overdue == last;
+        for backup in view.backups.iter() {
+            if self.acks.of(backup) < self.overdue || is_idle && self.told < commit {
+                let Suffix { previous, entries, .. } = *self.log.after(self.acks.of(backup));
+                out.send(backup, Message::Replicate { view: view.number, first: previous.next(), entries, commit });
+            }
+        }
+        self.overdue = last;
+        if is_idle {
+            self.told = commit;
+        }
+    }
+
+    /// The state is taken once a view: a Sync that comes again must not undo the writes after it.
+    pub(super) fn on_sync(&mut self, view: View, log: Box<Suffix<C, S>>, commit: Index, out: &mut Outbox<Self>) {
+        self.enter(view, out);
+        if !self.is_complete() {
+            out.note(Why::TookState { index: log.last() });
+            self.durable.complete = view.number;
+            let edit = self.log.replace(log, out);
+            out.persist((self.durable, Some(edit)));
+            self.log.execute(commit, out);
+        }
+        out.send_all(view.primary.into_iter().collect(), || Message::Synced { view: view.number });
+    }
+
+    pub(super) fn on_synced(&mut self, from: ReplicaId, out: &mut Outbox<Self>) {
+        if !self.is_complete() {
+            self.synced = self.synced.with(from);
+            self.acks.raise(from, self.log.last());
+            self.count_synced(out);
+        }
+    }
+
+    fn count_synced(&mut self, out: &mut Outbox<Self>) {
+        if self.durable.view.backups.difference(self.synced).is_empty() {
+            (self.durable.complete, self.overdue) = (self.durable.view.number, self.log.last());
+            out.persist((self.durable, None));
+            self.count_acks(out);
+            self.begin_serving(out);
+        }
+    }
+
+    pub(super) fn on_replicate(
+        &mut self,
+        from: ReplicaId,
+        first: Index,
+        mut entries: Entries<C>,
+        commit: Index,
+        out: &mut Outbox<Self>,
+    ) {
+        if first > self.log.last().next() {
+            return;
+        }
+        entries.advance(self.log.last().next().since(first) as usize);
+        if !entries.is_empty() {
+            self.append(entries, out);
+        }
+        self.log.execute(commit, out);
+        out.send(from, Message::Replicated { view: self.durable.view.number, index: self.log.last() });
+    }
+
+    pub(super) fn on_replicated(&mut self, from: ReplicaId, index: Index, out: &mut Outbox<Self>) {
+        self.acks.raise(from, index);
+        self.count_acks(out);
+    }
+
+    pub(super) fn count_acks(&mut self, out: &mut Outbox<Self>) {
+        let awaited = self.durable.view.backups.iter().filter(|_| self.params.mistake != Some(Mistake::AnswerFirst));
+        let index = awaited.map(|backup| self.acks.of(backup)).fold(self.log.last(), Index::min);
+        if self.log.execute(index, out) {
+            out.note(Why::Replicated { index });
+        }
+        self.waiting.advance(self.log.commit(), out);
+    }
+}

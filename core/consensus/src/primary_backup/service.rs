@@ -1,0 +1,97 @@
+//! The view service: it hears pings, gives leases and changes the view.
+
+use super::{Message, Mistake, PrimaryBackup, Timer, View, Why};
+use crate::{Outbox, ReplicaSet, Term, Value};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+
+/// What the service holds in memory.
+#[derive(Clone, Debug, Default, Hash)]
+#[doc(hidden)]
+pub struct Service {
+    /// True while a lease may be running.
+    pub leased: bool,
+    /// The servers that pinged within the length of a lease.
+    pub alive: ReplicaSet,
+}
+
+impl<C: Value, S: Value> PrimaryBackup<C, S> {
+    /// A service that restarts has forgotten its leases and pings. It changes nothing for the length of a lease.
+    pub(super) fn start_service(&mut self, out: &mut Outbox<Self>) {
+        if self.durable.view.primary.is_some() {
+            self.grant(out);
+        }
+        let wait = if self.service.leased { self.params.lease } else { self.params.interval() };
+        out.set_timer(Timer::Tick, wait, wait);
+    }
+
+    fn grant(&mut self, out: &mut Outbox<Self>) {
+        self.service.leased = true;
+        out.set_timer(Timer::Lease, self.params.lease, self.params.lease);
+    }
+
+    pub(super) fn on_ping(&mut self, from: ReplicaId, has: Term, ping: u64, out: &mut Outbox<Self>) {
+        let is_first = self.durable.view.primary.is_none();
+        if is_first {
+            self.change_view(from, ReplicaSet::EMPTY, out);
+        }
+        let view = self.durable.view;
+        // In an acknowledged view every member had the state, so one without has lost it.
+        if has == Term(0) && self.is_complete() && view.members().contains(from) {
+            self.service.alive = self.service.alive.without(from);
+        } else {
+            self.service.alive = self.service.alive.with(from);
+            out.set_timer(Timer::Silent(from), self.params.lease, self.params.lease);
+        }
+        let lease = view.primary == Some(from) && (is_first || has > Term(0));
+        if lease {
+            self.grant(out);
+            if has == view.number && !self.is_complete() {
+                self.durable.complete = has;
+                out.persist((self.durable, None));
+            }
+        }
+        out.send(from, Message::View { view, lease, ping });
+    }
+
+    pub(super) fn on_lease_over(&mut self, out: &mut Outbox<Self>) {
+        self.service.leased = false;
+        if !self.may_change() {
+            out.note(Why::Unacknowledged { view: self.durable.view.number });
+        }
+        out.set_timer(Timer::Tick, Duration::ZERO, Duration::ZERO);
+    }
+
+    fn may_change(&self) -> bool {
+        self.is_complete() || self.params.mistake == Some(Mistake::ViewUnacked)
+    }
+
+    pub(super) fn on_tick(&mut self, out: &mut Outbox<Self>) {
+        out.set_timer(Timer::Tick, self.params.interval(), self.params.interval());
+        let (view, alive) = (self.durable.view, self.service.alive);
+        let living = view.backups.intersection(alive);
+        // A spare has no state, and never becomes primary.
+        let primary = if self.service.leased { view.primary } else { living.iter().next() };
+        let Some(primary) = primary.filter(|_| self.may_change()) else { return };
+        let kept = living.without(primary);
+        let wanted = usize::from(self.params.backups).saturating_sub(kept.len());
+        let backups = kept.union(alive.difference(view.members()).iter().take(wanted).collect());
+        if (Some(primary), backups) != (view.primary, view.backups) {
+            self.change_view(primary, backups, out);
+        }
+    }
+
+    fn change_view(&mut self, primary: ReplicaId, backups: ReplicaSet, out: &mut Outbox<Self>) {
+        let view = self.durable.view.number.next();
+        out.note(match self.durable.view.primary == Some(primary) {
+            true => Why::NamedBackups { view, backups },
+            false => Why::NamedPrimary { view, primary },
+        });
+        self.durable.view = View { number: view, primary: Some(primary), backups };
+        out.persist((self.durable, None));
+        // The acknowledgement is what gives a new primary time to learn of its view. Without that rule a lease has to.
+        if self.params.mistake == Some(Mistake::ViewUnacked) {
+            self.grant(out);
+        }
+    }
+}

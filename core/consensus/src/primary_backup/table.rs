@@ -1,0 +1,112 @@
+//! The parameters of primary-backup, and its entry in the table of control planes.
+
+use super::Mistake;
+use crate::common::{Keyed, SNAPSHOT_ENTRIES};
+use crate::table::{SESSIONS, SYNC, time};
+use crate::{Abilities, AnyParams, CONTROL_NODES, Plan, Settings};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
+
+const MILLION: u128 = 1_000_000;
+
+/// Primary-backup as people choose it.
+pub const ENTRY: Entry<Plan> = Entry {
+    key: "primary_backup",
+    name: "Primary-backup",
+    summary: "A view service gives one server a lease; what every backup has stored is recorded.",
+    source: "Gray and Cheriton, Leases (1989); Lin and others, PacificA (2008)",
+    measure: Measure::Count,
+    params: PARAMS,
+    build: |values| {
+        let values = Keyed(PARAMS, values);
+        values.plan(AnyParams::PrimaryBackup(Params {
+            backups: values.get("backups", Values::integer) as u8,
+            lease: values.get("lease", Values::duration),
+            drift_ppm: (values.get("drift", Values::real) * 1e6 + 0.5) as u32,
+            snapshot_entries: values.get(SNAPSHOT_ENTRIES.key, Values::integer) as u64,
+            mistake: Mistake::of(values),
+        }))
+    },
+};
+
+const PARAMS: &[Param] = &[
+    Param {
+        key: "nodes",
+        help: "How many control nodes; the last of them is the view service.",
+        kind: ParamKind::Integer { min: 2, max: CONTROL_NODES, default: 3 },
+    },
+    Param {
+        key: "backups",
+        help: "How many backups a view should have; the other servers are spares.",
+        kind: ParamKind::Integer { min: 0, max: CONTROL_NODES - 2, default: 1 },
+    },
+    time("lease", "How long the service waits for a silent primary; servers ping four times as often.", 150),
+    Param {
+        key: "drift",
+        help: "How far a clock may drift, as a fraction; the primary ends its lease early by twice that.",
+        kind: ParamKind::Real { min: 0.0, max: 0.5, default: 0.05 },
+    },
+    SNAPSHOT_ENTRIES,
+    SYNC,
+    SESSIONS,
+    Mistake::PARAM,
+];
+
+/// How primary-backup is set up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Params {
+    /// How many backups a view should have.
+    pub backups: u8,
+    /// How long the service waits after a ping, on its own clock.
+    pub lease: Duration,
+    /// How wrong a clock may be, in millionths.
+    pub drift_ppm: u32,
+    /// A snapshot is due after so many applied entries; 0 for never.
+    pub snapshot_entries: u64,
+    /// The rule that is broken.
+    pub mistake: Option<Mistake>,
+}
+
+impl Default for Params {
+    fn default() -> Self {
+        Self {
+            backups: 1,
+            lease: Duration::from_millis(150),
+            drift_ppm: 50_000,
+            snapshot_entries: 1_000,
+            mistake: None,
+        }
+    }
+}
+
+impl Params {
+    /// How long the primary serves after it sent a ping: on the slowest clock that is over before `lease` on the fastest.
+    #[must_use]
+    pub fn hold(&self) -> Duration {
+        let drift = if self.mistake == Some(Mistake::SlowClock) { 0 } else { u128::from(self.drift_ppm) };
+        Duration((u128::from(self.lease.0) * MILLION.saturating_sub(drift) / (MILLION + drift)) as u64)
+    }
+
+    /// The time between two pings.
+    pub(super) fn interval(&self) -> Duration {
+        Duration(self.lease.0 / 4)
+    }
+}
+
+impl Settings for Params {
+    fn check(&self) -> Result<(), (&'static str, String)> {
+        Ok(())
+    }
+
+    fn patience(&self) -> [Duration; 2] {
+        [self.lease, self.lease + self.lease]
+    }
+
+    fn abilities(&self) -> Abilities {
+        Abilities { leases: true, ordered_links: true, ..Abilities::default() }
+    }
+
+    fn waits_for_all(&self) -> bool {
+        true
+    }
+}

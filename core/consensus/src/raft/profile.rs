@@ -1,0 +1,74 @@
+//! The profile of Raft: its terminology and its mistakes.
+
+use super::Rules;
+use crate::common::Keyed;
+use crate::profile::mistakes;
+use crate::{Invariant, MISTAKE, Numbering, Profile};
+use switchyard_base::policy::{ParamKind, Values};
+
+/// Raft for readers. Its reasons have several sentences each, which the page has.
+pub const PROFILE: Profile = Profile {
+    numbering: Numbering::FromOne,
+    rosetta: [
+        "term",
+        "leader",
+        "follower",
+        "index",
+        "RequestVote",
+        "a node whose log is up to date",
+        "keeps its term, commits with a later entry",
+        "AppendEntries",
+        "commitIndex",
+        "2 (n − 1)",
+        "1, to a majority",
+        "1",
+        "2 (n − 1), and a no-op",
+        "1",
+    ],
+    failover: ["pre-votes", "votes", "no-op"],
+    promises: &[Invariant::LogMatching],
+    mistakes: MISTAKES,
+    reasons: &[],
+};
+
+mistakes! {
+    VoteForgotten "vote_forgotten" [ElectionSafety] "What if the vote were not on disk?";
+    AnyLog "any_log" [LeaderCompleteness] "What if a log that is behind got votes too?";
+    CommitOldTerm "commit_old_term" [LeaderCompleteness, StateMachineSafety] "What if entries of old terms were committed by counting?";
+    VoteTwice "vote_twice" [ElectionSafety] "What if a node voted twice in a term?";
+    OneMajority "one_majority" [ElectionSafety, LeaderCompleteness, StateMachineSafety] "What if a joint configuration needed only the new majority?";
+    NoConsistencyCheck "no_consistency_check" [LogMatching, LeaderCompleteness, StateMachineSafety] "What if a follower appended without checking the entry before?";
+    VoteCountedTwice "vote_counted_twice" [ElectionSafety, LeaderCompleteness, StateMachineSafety] "What if a vote that arrives twice counted twice?";
+    LearnerCounted "learner_counted" [LeaderCompleteness, StateMachineSafety] "What if learners counted towards a commit?";
+    EarlyRead "early_read" [] "What if a new leader answered reads before it has committed in its term?";
+    StaleIgnored "stale_ignored" [] "What if a leader of an old term got no answer?";
+    {
+        "stale_append_cuts" [LeaderCompleteness, StateMachineSafety] "What if a late append cut off the entries after it?";
+        "commit_unmatched" [LeaderCompleteness, StateMachineSafety] "What if a follower committed beyond what it has matched?";
+        "ack_last_index" [LeaderCompleteness, StateMachineSafety] "What if a follower acknowledged its last index, not the matched one?";
+        "early_change" [LeaderCompleteness, StateMachineSafety] "What if a new leader changed the members before it has committed in its term?";
+    }
+}
+
+impl Rules {
+    pub(super) fn of(values: Keyed<'_>) -> Self {
+        let (mistake, place) = (Mistake::of(values), values.get(MISTAKE, Values::choice));
+        let is_kept = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[place] == key);
+        Self {
+            vote_persisted: mistake != Some(Mistake::VoteForgotten),
+            log_up_to_date: mistake != Some(Mistake::AnyLog),
+            own_term_commit: mistake != Some(Mistake::CommitOldTerm),
+            one_vote_per_term: mistake != Some(Mistake::VoteTwice),
+            joint_majorities: mistake != Some(Mistake::OneMajority),
+            consistency_check: mistake != Some(Mistake::NoConsistencyCheck),
+            votes_are_a_set: mistake != Some(Mistake::VoteCountedTwice),
+            only_voters_commit: mistake != Some(Mistake::LearnerCounted),
+            read_after_commit: mistake != Some(Mistake::EarlyRead),
+            stale_answered: mistake != Some(Mistake::StaleIgnored),
+            only_conflicts_cut: is_kept("stale_append_cuts"),
+            only_matched_commit: is_kept("commit_unmatched"),
+            only_matched_acknowledged: is_kept("ack_last_index"),
+            change_after_commit: is_kept("early_change"),
+        }
+    }
+}

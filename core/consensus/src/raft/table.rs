@@ -1,0 +1,160 @@
+//! The parameters of Raft, and its entry in the table of control planes.
+
+use super::{Mistake, Params, Reads, Rules};
+use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN};
+use crate::table::{SESSIONS, SYNC, count, flag, time};
+use crate::{Abilities, AnyParams, Common, Plan, Settings};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Values};
+
+/// The most heartbeats that a lease may last.
+const LEASES: u64 = 10_000;
+
+/// The default of `transfer_timeout`, which stands for the longest election timeout, in milliseconds.
+const TRANSFER: u64 = 300;
+
+/// Raft as people choose it.
+pub const ENTRY: Entry<Plan> = Entry {
+    key: "raft",
+    name: "Raft",
+    summary: "Replicas elect a leader each term; what a majority has stored is recorded.",
+    source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014); Ongaro's dissertation (2014)",
+    measure: Measure::Count,
+    params: PARAMS,
+    build: |values| Box::new(plan(values)),
+};
+
+/// In the order in which [`plan`] reads them.
+const PARAMS: &[Param] = &[
+    NODES,
+    TIMEOUT_MIN,
+    TIMEOUT_MAX,
+    HEARTBEAT,
+    flag(
+        "pre_vote",
+        "Ask whether an election could be won before starting one, so a returning node deposes no leader.",
+        true,
+    ),
+    flag("check_quorum", "A leader that hears from no majority steps down.", true),
+    flag("leader_stickiness", "Refuse votes while a leader is heard; leases need it.", true),
+    flag("fast_backtracking", "A refused append reports where the logs may diverge, so whole terms are skipped.", true),
+    flag("pipelining", "Send entries without waiting for the answer to those before.", true),
+    count("append_entries_max", "The most entries in one message.", 1, 256),
+    count("in_flight_entries_max", "The most entries on the way to one follower.", 1, 4_096),
+    flag("eager_commit", "Tell followers of a commit at once: fresher followers, more messages.", false),
+    SNAPSHOT_ENTRIES,
+    count("trailing_entries", "Entries kept behind a snapshot, for followers a little behind.", 0, 0),
+    count("snapshot_chunk_bytes", "The most bytes of a snapshot in one message.", 1, 65_536),
+    Param {
+        key: "reads",
+        help: "How reads are answered: by a majority, by a lease that trusts clocks, or at once and perhaps stale.",
+        kind: ParamKind::Choice { options: &["read_index", "lease", "local"], default: 0 },
+    },
+    time("lease", "How long a lease lasts; shorter than the shortest election timeout.", 120),
+    count("catch_up_entries", "How many entries a learner may lack to become a voter.", 0, 64),
+    time(
+        "transfer_timeout",
+        "How long a transfer may take before the leader goes on; 300 ms: an election timeout.",
+        TRANSFER,
+    ),
+    SYNC,
+    SESSIONS,
+    Mistake::PARAM,
+];
+
+fn plan(values: &Values) -> Plan {
+    let number = |place| values.integer(place) as u64;
+    // Dissertation section 3.10. Links carry defaults, too, so this one keeps the value that it had.
+    let transfer_timeout = match values.duration(18) {
+        unset if unset == Duration::from_millis(TRANSFER) => values.duration(2),
+        set => set,
+    };
+    let params = Params {
+        election_timeout_min: values.duration(1),
+        election_timeout_max: values.duration(2),
+        heartbeat: values.duration(3),
+        pre_vote: values.flag(4),
+        check_quorum: values.flag(5),
+        leader_stickiness: values.flag(6),
+        fast_backtracking: values.flag(7),
+        pipelining: values.flag(8),
+        append_entries_max: number(9) as u32,
+        in_flight_entries_max: number(10) as u32,
+        eager_commit: values.flag(11),
+        snapshot_entries: number(12),
+        trailing_entries: number(13),
+        snapshot_chunk_bytes: number(14),
+        reads: [Reads::ReadIndex, Reads::Lease, Reads::Local][values.choice(15)],
+        lease: values.duration(16),
+        catch_up_entries: number(17),
+        transfer_timeout,
+        rules: Rules::of(Keyed(PARAMS, values)),
+    };
+    let sessions = u32::try_from(number(20)).unwrap_or(u32::MAX);
+    Plan::Replicas { nodes: number(0) as u8, sync: values.duration(19), sessions, params: AnyParams::Raft(params) }
+}
+
+impl Settings for Params {
+    fn check(&self) -> Result<(), (&'static str, String)> {
+        Common { timeout: self.patience(), heartbeat: self.heartbeat, ..Common::default() }.check()?;
+        let min = self.election_timeout_min;
+        // Each heartbeat begins a lease of its own.
+        if self.reads == Reads::Lease && self.lease.0 / self.heartbeat.0.max(1) > LEASES {
+            return Err(("lease", format!("expected at most {LEASES} heartbeats, of {} each", self.heartbeat)));
+        }
+        if self.reads == Reads::Lease && self.lease >= min {
+            return Err((
+                "lease",
+                format!("expected less than election_timeout_min, {min}: or two leaders may answer"),
+            ));
+        }
+        Ok(())
+    }
+
+    fn patience(&self) -> [Duration; 2] {
+        [self.election_timeout_min, self.election_timeout_max]
+    }
+
+    fn abilities(&self) -> Abilities {
+        Abilities {
+            membership: true,
+            transfer: true,
+            logs: true,
+            corruption: true,
+            leases: self.reads == Reads::Lease,
+            ..Abilities::default()
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ControlPolicy;
+    use switchyard_base::policy::Value;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_defaults_of_the_table_are_those_of_the_protocol() {
+        let plan = *ControlPolicy::new("raft").expect("it is in the table").build();
+        let params = Params::default();
+        let params = AnyParams::Raft(params);
+        assert_eq!(plan, Plan::Replicas { nodes: 3, sync: Duration::ZERO, sessions: 1_000, params });
+        assert_eq!(plan.check(), Ok(()));
+    }
+
+    /// "If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer"
+    /// (dissertation section 3.10).
+    #[test]
+    fn a_transfer_is_given_up_after_an_election_timeout_unless_a_time_is_set() {
+        let long =
+            ControlPolicy::new("raft").unwrap().with("election_timeout_max", Value::Duration(Duration(2_000_000)));
+        let timeout = |policy: &ControlPolicy| match policy.build().params() {
+            Some(AnyParams::Raft(params)) => params.transfer_timeout,
+            _ => Duration::ZERO,
+        };
+        assert_eq!(timeout(&long), Duration(2_000_000));
+        assert_eq!(timeout(&long.with("transfer_timeout", Value::Duration(Duration(70_000)))), Duration(70_000));
+    }
+}

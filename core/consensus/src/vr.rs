@@ -1,0 +1,234 @@
+//! Viewstamped Replication: replicas take turns as primary, and a majority's memory stands in for a disk.
+//!
+//! The primary of view v is replica v mod n. It numbers operations and commits each when a majority has it (`normal`). When
+//! it falls silent the others move to the next view, whose primary takes the best log of a majority (`view_change`). A replica
+//! that restarts has lost its log, and takes part in nothing until a majority has told it where things stand (`recovery`). If a
+//! majority loses its memory at once, the log is gone and the replicas wait for ever; the parameter `disk` prevents that.
+//!
+//! Source: B. Liskov and J. Cowling, "Viewstamped Replication Revisited" (2012). Unlike there the view number is durable:
+//! see E. Michael and others, "Recovering Shared Objects Without Stable Storage" (DISC 2017).
+//!
+//! The paper's client table is [`super::Sessions`], in the replicated state. Left out: reconfiguration (section 7), witnesses
+//! (6.1), reads by lease (6.3).
+
+mod table;
+mod profile;
+mod message;
+mod normal;
+mod view_change;
+mod recovery;
+
+pub use message::{Message, State, Timer};
+pub use profile::{Mistake, PROFILE, Why};
+pub use table::{ENTRY, Params};
+
+use super::group::{Acks, Group};
+use super::journal::Executor;
+use super::serve::{Serve as _, Waiting};
+use super::{
+    Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaView, Request, Role, Status,
+    Stored, Term, Value,
+};
+use switchyard_base::ids::ReplicaId;
+use view_change::Gathered;
+
+/// The numbers that survive a crash.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Numbers {
+    /// How often the replica was started: the nonce of its recovery.
+    #[doc(hidden)]
+    pub starts: u64,
+    #[doc(hidden)]
+    pub view: u64,
+    /// Up to date on disk only with the parameter `disk`.
+    #[doc(hidden)]
+    pub last_normal_view: u64,
+}
+
+/// What survives a crash. The log is empty without the parameter `disk`.
+pub type Storage<C, S> = (Numbers, Journal<C, S>);
+
+/// A change of the storage.
+pub type Write<C, S> = (Numbers, Option<Edit<C, S>>);
+
+/// The paper's `status`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[doc(hidden)]
+pub enum Mode {
+    Normal,
+    ViewChange,
+    Recovering,
+}
+
+/// A replica that runs Viewstamped Replication over commands `C` and snapshots `S`.
+#[derive(Clone, Debug, Hash)]
+pub struct Vr<C, S> {
+    group: Group,
+    params: Params,
+    #[doc(hidden)]
+    pub numbers: Numbers,
+    #[doc(hidden)]
+    pub mode: Mode,
+    #[doc(hidden)]
+    pub log: Executor<C, S>,
+    acks: Acks,
+    gathered: Gathered<C, S>,
+    waiting: Waiting,
+}
+
+/// The term that stands for a view.
+const fn term(view: u64) -> Term {
+    Term(view + 1)
+}
+
+impl<C: Value, S: Value> Protocol for Vr<C, S> {
+    type Command = C;
+    type Snapshot = S;
+    type Message = Message<C, S>;
+    type Timer = Timer;
+    type Storage = Storage<C, S>;
+    type Write = Write<C, S>;
+    type Params = Params;
+    type Note = Why;
+
+    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
+        let (group, params) = (Group::of(&boot), boot.params);
+        let (numbers, journal) = boot.storage;
+        let log = Executor::start(journal, params.common.snapshot_entries, out);
+        let (acks, gathered, waiting) = (Acks::default(), Gathered::default(), Waiting::default());
+        let mut replica = Self { group, params, numbers, mode: Mode::Normal, log, acks, gathered, waiting };
+        replica.resume(out);
+        replica
+    }
+
+    fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
+        match message {
+            Message::RecoveryResponse { view, nonce, state } => {
+                self.on_recovery_response(from, view, nonce, state, out)
+            }
+            _ if self.mode == Mode::Recovering => {}
+            Message::Prepare { view, first, entries, commit } => {
+                self.on_prepare(from, view, first, entries, commit, out)
+            }
+            Message::PrepareOk { view, op } => self.on_prepare_ok(from, view, op, out),
+            Message::Commit { view, commit } => self.on_commit(from, view, commit, out),
+            Message::StartViewChange { view } => self.on_start_view_change(from, view, out),
+            Message::DoViewChange { view, last_normal_view, state } => {
+                self.on_do_view_change(from, view, last_normal_view, state, out);
+            }
+            Message::StartView { view, state } => self.on_start_view(view, state, out),
+            Message::GetState { view, op } => self.on_get_state(from, view, op, out),
+            Message::NewState { view, state } => self.on_new_state(view, state, out),
+            Message::Recovery { view, nonce } => self.on_recovery(from, view, nonce, out),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
+        match (timer, self.mode) {
+            (Timer::Start, Mode::Normal) if self.numbers.view == 0 => self.begin_view(self.group.all, out),
+            (Timer::Failure, Mode::Normal | Mode::ViewChange) => self.change_view(self.numbers.view + 1, out),
+            (Timer::Heartbeat, Mode::Normal) if self.is_primary() => self.on_heartbeat(out),
+            (Timer::Heartbeat, Mode::ViewChange) => self.ask_for_view(out),
+            (Timer::Heartbeat, Mode::Recovering) => self.ask_for_recovery(out),
+            _ => {}
+        }
+    }
+
+    fn on_request(&mut self, request: Request<C, S>, out: &mut Outbox<Self>) {
+        self.serve(request, self.params.common.reads, out);
+    }
+
+    fn status(&self) -> Status {
+        let primary = self.primary();
+        let role = match (self.mode, primary == self.group.id) {
+            (Mode::Normal, true) => Role::Leader,
+            (Mode::ViewChange, true) => Role::Candidate,
+            (Mode::ViewChange, false) => Role::PreCandidate,
+            _ => Role::Follower,
+        };
+        self.log.status(role, term(self.numbers.view), (self.mode == Mode::Normal).then_some(primary))
+    }
+
+    fn term_at(&self, index: Index) -> Option<Term> {
+        self.log.log().term_at(index)
+    }
+
+    fn entry(&self, index: Index) -> Option<&Entry<C>> {
+        self.log.log().get(index)
+    }
+
+    fn broken(&self) -> Option<Invariant> {
+        (self.numbers.last_normal_view > self.numbers.view).then_some(Invariant::PeriodOrder)
+    }
+
+    fn view(&self) -> ReplicaView {
+        let support = if self.is_primary() { self.gathered.answered } else { self.gathered.asking };
+        let mut view = ReplicaView::of(self, self.group, support);
+        if view.role == Role::Leader {
+            view.peers = self.acks.views(self.group.others(), self.log.last());
+        }
+        view
+    }
+
+    fn is_recovering(&self) -> bool {
+        self.mode == Mode::Recovering
+    }
+
+    fn details(&self) -> Option<Details> {
+        let Numbers { starts, view, last_normal_view } = self.numbers;
+        let mut durable = vec![("view-number", view.into()), ("nonce", starts.into())];
+        let mut volatile = vec![("commit-number", self.log.commit().into())];
+        let with_log = if self.params.disk { &mut durable } else { &mut volatile };
+        with_log.extend([("op-number", self.log.last().into()), ("last-normal-view", last_normal_view.into())]);
+        let part = match self.mode {
+            Mode::Normal if self.is_primary() => "primary",
+            Mode::Normal if self.primary_of(view + 1) == self.group.id => "next in turn",
+            Mode::Normal => "backup",
+            Mode::ViewChange if self.is_primary() => "its turn",
+            Mode::ViewChange => "view change",
+            Mode::Recovering => "recovering",
+        };
+        Some(Details { part, durable, volatile, chosen: Vec::new() })
+    }
+
+    fn write(storage: &mut Storage<C, S>, (numbers, edit): Write<C, S>) {
+        storage.0 = numbers;
+        if let Some(edit) = edit {
+            storage.1.edit(edit);
+        }
+    }
+
+    fn stored((numbers, journal): &Storage<C, S>) -> Stored {
+        journal.stored(term(numbers.view))
+    }
+}
+
+impl<C: Value, S: Value> Vr<C, S> {
+    fn primary_of(&self, view: u64) -> ReplicaId {
+        let all = self.group.all;
+        all.iter().nth((view % all.len() as u64) as usize).unwrap_or(self.group.id)
+    }
+
+    fn primary(&self) -> ReplicaId {
+        self.primary_of(self.numbers.view)
+    }
+
+    fn is_primary(&self) -> bool {
+        self.primary() == self.group.id
+    }
+
+    fn is_normal_in(&self, view: u64) -> bool {
+        self.mode == Mode::Normal && view == self.numbers.view
+    }
+
+    /// The log after `op`, and the commit number.
+    fn state_after(&self, op: Index) -> State<C, S> {
+        State { log: self.log.after(op), commit: self.log.commit() }
+    }
+
+    fn persist_log(&self, edit: Edit<C, S>, out: &mut Outbox<Self>) {
+        if self.params.disk {
+            out.persist((self.numbers, Some(edit)));
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! The messages and timers of Viewstamped Replication.
+
+use crate::profile::kinds;
+use crate::{Alarm, Entries, Index, Named, Suffix};
+
+/// A log, or its end, and how much of it is committed.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct State<C, S> {
+    /// The operations.
+    pub log: Box<Suffix<C, S>>,
+    /// The commit number.
+    pub commit: Index,
+}
+
+/// A message.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(missing_docs)]
+pub enum Message<C, S> {
+    /// Operations from number `first` on.
+    Prepare { view: u64, first: Index, entries: Entries<C>, commit: Index },
+    /// The backup has everything up to `op`.
+    PrepareOk { view: u64, op: Index },
+    /// The primary's heartbeat.
+    Commit { view: u64, commit: Index },
+    /// The sender has left all views before this one.
+    StartViewChange { view: u64 },
+    /// The sender's log, for the next primary.
+    DoViewChange { view: u64, last_normal_view: u64, state: State<C, S> },
+    /// The log with which a view begins.
+    StartView { view: u64, state: State<C, S> },
+    /// Asks for the operations after `op`.
+    GetState { view: u64, op: Index },
+    /// Its answer.
+    NewState { view: u64, state: State<C, S> },
+    /// The sender has restarted; `view` is the one on its disk.
+    Recovery { view: u64, nonce: u64 },
+    /// Its answer, with the log if it comes from the primary.
+    RecoveryResponse { view: u64, nonce: u64, state: Option<State<C, S>> },
+}
+
+kinds! {
+    Message::Prepare { .. } => Prepare, Replicate, None;
+    Message::PrepareOk { .. } => PrepareOk, Acknowledge, Some(true);
+    Message::Commit { .. } => Commit, Beat, None;
+    Message::StartViewChange { .. } => StartViewChange, Ask, None;
+    Message::DoViewChange { .. } => DoViewChange, Vote, Some(true);
+    Message::StartView { .. } => StartView, State, None;
+    Message::GetState { .. } => GetState, StateReply, None;
+    Message::NewState { .. } => NewState, State, None;
+    Message::Recovery { .. } => Recovery, Ask, None;
+    Message::RecoveryResponse { .. } => RecoveryResponse, StateReply, None;
+}
+
+/// A timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// View 0 begins, without a view change.
+    Start,
+    /// The primary was not heard, or a view change made no progress.
+    Failure,
+    /// The primary makes itself heard; a view change or a recovery repeats its request.
+    Heartbeat,
+}
+
+impl Named for Timer {
+    fn alarm(&self) -> Alarm {
+        match self {
+            Self::Start => Alarm::Other,
+            Self::Failure => Alarm::Election,
+            Self::Heartbeat => Alarm::Heartbeat,
+        }
+    }
+}

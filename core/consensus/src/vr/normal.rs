@@ -1,0 +1,157 @@
+//! Normal operation (section 4.1) and state transfer (section 5.2).
+
+use super::{Message, State, Timer, Vr, Why};
+use crate::serve::{Serve, Waiting};
+use crate::{Edit, Entries, Index, Outbox, Value};
+use switchyard_base::ids::ReplicaId;
+
+impl<C: Value, S: Value> Serve for Vr<C, S> {
+    fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        let (view, first, commit) = (self.numbers.view, self.log.last().next(), self.log.commit());
+        out.send_all(self.group.others(), || Message::Prepare { view, first, entries: entries.clone(), commit });
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+        self.append(entries, out);
+        if self.group.others().is_empty() {
+            self.count_acks(out);
+        }
+    }
+
+    /// Skips to the next view in which it is this replica's turn.
+    fn campaign(&mut self, out: &mut Outbox<Self>) {
+        let own = (self.numbers.view + 1..).find(|view| self.primary_of(*view) == self.group.id);
+        if let Some(view) = own.filter(|_| self.mode != super::Mode::Recovering) {
+            self.change_view(view, out);
+        }
+    }
+
+    fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
+        if let Some(edit) = self.log.compact(index, state) {
+            out.note(Why::Compacted { op: index });
+            self.persist_log(edit, out);
+        }
+    }
+
+    fn waiting(&mut self) -> &mut Waiting {
+        &mut self.waiting
+    }
+}
+
+impl<C: Value, S: Value> Vr<C, S> {
+    fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        if self.params.disk {
+            self.persist_log(Edit::Append(entries.clone()), out);
+        }
+        self.log.append(entries);
+    }
+
+    /// The primary of `view` was heard. True if this replica is its backup already.
+    fn hear_primary(&mut self, primary: ReplicaId, view: u64, out: &mut Outbox<Self>) -> bool {
+        if view < self.numbers.view {
+            return false;
+        }
+        self.params.common.set_timeout(Timer::Failure, out);
+        if !self.is_normal_in(view) {
+            // The view change may have replaced what is not committed. The old log stays until the new one is here,
+            // because the next view change may need it.
+            out.note(Why::MissedView { view, op: self.log.commit() });
+            self.leave_for(view, out);
+            out.send(primary, Message::GetState { view, op: self.log.commit() });
+        }
+        self.is_normal_in(view)
+    }
+
+    fn catch_up(&self, primary: ReplicaId, out: &mut Outbox<Self>) {
+        out.note(Why::MissedOperations { op: self.log.last() });
+        out.send(primary, Message::GetState { view: self.numbers.view, op: self.log.last() });
+    }
+
+    pub(super) fn on_prepare(
+        &mut self,
+        from: ReplicaId,
+        view: u64,
+        first: Index,
+        mut entries: Entries<C>,
+        commit: Index,
+        out: &mut Outbox<Self>,
+    ) {
+        if !self.hear_primary(from, view, out) {
+            return;
+        }
+        if first > self.log.last().next() {
+            self.catch_up(from, out);
+        } else {
+            entries.advance(self.log.last().next().since(first) as usize);
+            if !entries.is_empty() {
+                self.append(entries, out);
+            }
+            out.send(from, Message::PrepareOk { view, op: self.log.last() });
+        }
+        self.log.execute(commit, out);
+    }
+
+    pub(super) fn on_commit(&mut self, from: ReplicaId, view: u64, commit: Index, out: &mut Outbox<Self>) {
+        if self.hear_primary(from, view, out) {
+            self.log.execute(commit, out);
+            if commit > self.log.last() {
+                self.catch_up(from, out);
+            }
+        }
+    }
+
+    pub(super) fn on_prepare_ok(&mut self, from: ReplicaId, view: u64, op: Index, out: &mut Outbox<Self>) {
+        if self.is_normal_in(view) {
+            self.acks.raise(from, op);
+            if op > self.log.commit() && self.is_primary() {
+                self.count_acks(out);
+            }
+        }
+    }
+
+    pub(super) fn count_acks(&mut self, out: &mut Outbox<Self>) {
+        let op = self.acks.of_majority(self.group, self.log.last());
+        if self.log.execute(op, out) {
+            out.note(Why::Executed { op });
+        }
+        self.waiting.advance(self.log.commit(), out);
+    }
+
+    /// A backup that lacks an open operation gets the last one again, and asks for any before it.
+    pub(super) fn on_heartbeat(&self, out: &mut Outbox<Self>) {
+        let (view, last, commit) = (self.numbers.view, self.log.last(), self.log.commit());
+        for backup in self.group.others().iter() {
+            out.send_with(backup, || match self.acks.of(backup).max(commit) < last {
+                true => Message::Prepare { view, first: last, entries: self.log.log().entries(last, 1), commit },
+                false => Message::Commit { view, commit },
+            });
+        }
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+    }
+
+    pub(super) fn on_get_state(&self, from: ReplicaId, view: u64, op: Index, out: &mut Outbox<Self>) {
+        if self.is_normal_in(view) {
+            out.send(from, Message::NewState { view, state: self.state_after(op) });
+        }
+    }
+
+    pub(super) fn on_new_state(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
+        let trusted = if self.is_normal_in(view) { self.log.last() } else { self.log.commit() };
+        if state.log.checkpoint.is_none() && state.log.previous > trusted {
+            return;
+        }
+        if !self.is_normal_in(view) {
+            self.on_start_view(view, state, out);
+        } else if state.log.last() > self.log.last() {
+            self.take_state(state, out);
+        }
+    }
+
+    /// Takes the primary's log, and acknowledges what is open in it.
+    pub(super) fn take_state(&mut self, state: State<C, S>, out: &mut Outbox<Self>) {
+        let edit = self.log.replace(state.log, out);
+        self.persist_log(edit, out);
+        self.log.execute(state.commit, out);
+        if !self.is_primary() && self.log.last() > state.commit {
+            out.send(self.primary(), Message::PrepareOk { view: self.numbers.view, op: self.log.last() });
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! The profile of Viewstamped Replication: its terminology, the reasons of its decisions, and its mistakes.
+
+use super::term;
+use crate::Milestone::{Became, Committed, Other, Voted};
+use crate::profile::{mistakes, reasons};
+use crate::{Index, Invariant, Numbering, Profile, ReplicaSet, Role};
+use switchyard_base::ids::ReplicaId;
+
+/// Viewstamped Replication for readers.
+pub const PROFILE: Profile = Profile {
+    numbering: Numbering::FromZero,
+    rosetta: [
+        "view",
+        "primary",
+        "backup",
+        "op-number",
+        "StartViewChange, DoViewChange",
+        "the node whose turn it is",
+        "the best log is taken whole",
+        "Prepare, PrepareOk",
+        "commit-number",
+        "2 (n − 1)",
+        "1, to a majority",
+        "0",
+        "n (n − 1) + 2 (n − 1)",
+        "1",
+    ],
+    failover: ["view change", "logs", "first write"],
+    promises: &[Invariant::LogMatching, Invariant::PeriodOrder],
+    mistakes: MISTAKES,
+    reasons: REASONS,
+};
+
+mistakes! {
+    LongestLog "longest_log" [LeaderCompleteness, StateMachineSafety] "What if a new primary took the longest log?";
+    Amnesia "amnesia" [LeaderCompleteness, StateMachineSafety] "What if a replica took part right after a crash, without recovery?";
+    DisklessView "diskless_view" [LeaderCompleteness, StateMachineSafety] "What if the view number were not on disk, as in the paper?";
+}
+
+reasons! { "VrWhy":
+    Leads { view: u64, quorum: ReplicaSet } => Became(Role::Leader, term(view)),
+        "{node} is the primary of view {view}, with the best log of {quorum}";
+    Follows { view: u64, primary: ReplicaId } => Became(Role::Follower, term(view)),
+        "{node} is a backup of {primary} in view {view}";
+    ChangesView { view: u64, primary: ReplicaId } => Became(Role::PreCandidate, term(view)),
+        "{node} moves to view {view}, in which it is the turn of {primary}";
+    TakesTurn { view: u64 } => Became(Role::Candidate, term(view)),
+        "{node} moves to view {view}, in which it is its own turn";
+    SentLog { primary: ReplicaId, op: Index } => Voted { binds: false },
+        "{node} gives {primary} its log up to operation {op}: a majority wants the new view";
+    Executed { op: Index } => Committed,
+        "{node} commits up to operation {op}: a majority has prepared it";
+    MissedOperations { op: Index } => Other,
+        "{node} asks for the operations after {op}: it has missed some";
+    MissedView { view: u64, op: Index } => Became(Role::PreCandidate, term(view)),
+        "{node} has missed the start of view {view} and asks for everything after operation {op}";
+    Recovers { view: u64 } => Became(Role::Follower, term(view)),
+        "{node} has lost its log and takes part in nothing until it has recovered";
+    Recovered { quorum: ReplicaSet } => Other,
+        "{node} has recovered: {quorum} answered, the latest primary among them";
+    Compacted { op: Index } => Other,
+        "{node} replaces its log up to operation {op} by a checkpoint";
+}

@@ -1,0 +1,68 @@
+//! Starting, and recovery after a crash (section 4.3).
+
+use super::{Message, Mistake, Mode, State, Timer, Vr, Why};
+use crate::{Index, Outbox, ReplicaSet, Value};
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+
+impl<C: Value, S: Value> Vr<C, S> {
+    /// Goes on from what was on disk.
+    pub(super) fn resume(&mut self, out: &mut Outbox<Self>) {
+        self.numbers.starts += 1;
+        out.persist((self.numbers, None));
+        let view = self.numbers.view;
+        if self.numbers.starts == 1 {
+            out.set_timer(Timer::Start, Duration::ZERO, Duration::ZERO);
+        } else if !self.params.disk && self.params.mistake != Some(Mistake::Amnesia) {
+            out.note(Why::Recovers { view });
+            self.mode = Mode::Recovering;
+            self.ask_for_recovery(out);
+        } else if self.is_primary() {
+            // A primary has forgotten what it had gathered for its view.
+            self.change_view(view + 1, out);
+        } else if self.numbers.last_normal_view < view {
+            self.change_view(view, out);
+        } else {
+            self.begin_view(ReplicaSet::EMPTY, out);
+        }
+    }
+
+    pub(super) fn ask_for_recovery(&self, out: &mut Outbox<Self>) {
+        out.send_all(self.group.others(), || Message::Recovery { view: self.numbers.view, nonce: self.numbers.starts });
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+    }
+
+    pub(super) fn on_recovery(&mut self, from: ReplicaId, view: u64, nonce: u64, out: &mut Outbox<Self>) {
+        if view > self.numbers.view {
+            // The sender has left this view for good, and can only recover into its own or a later one.
+            self.change_view(view, out);
+        } else if self.mode == Mode::Normal {
+            let state = self.is_primary().then(|| self.state_after(Index::ZERO));
+            out.send(from, Message::RecoveryResponse { view: self.numbers.view, nonce, state });
+        }
+    }
+
+    pub(super) fn on_recovery_response(
+        &mut self,
+        from: ReplicaId,
+        view: u64,
+        nonce: u64,
+        state: Option<State<C, S>>,
+        out: &mut Outbox<Self>,
+    ) {
+        if self.mode != Mode::Recovering || nonce != self.numbers.starts {
+            return;
+        }
+        let (quorum, latest) = (self.gathered.answered.with(from), self.gathered.latest.max(view));
+        (self.gathered.answered, self.gathered.latest) = (quorum, latest);
+        if let Some(state) = state {
+            self.gathered.offer(view, state);
+        }
+        // The answers have to meet every majority that this replica may have been part of: f + 1 of 2f + 1.
+        let enough = !self.group.is_majority(self.group.all.difference(quorum)) && latest >= self.numbers.view;
+        if let Some((view, state)) = self.gathered.best.take_if(|(view, _)| enough && *view == latest) {
+            out.note(Why::Recovered { quorum });
+            self.on_start_view(view, state, out);
+        }
+    }
+}

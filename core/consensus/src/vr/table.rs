@@ -1,0 +1,61 @@
+//! The parameters of Viewstamped Replication, and its entry in the table of control planes.
+
+use super::Mistake;
+use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::table::{SESSIONS, SYNC, flag};
+use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
+
+/// Viewstamped Replication as people choose it.
+pub const ENTRY: Entry<Plan> = Entry {
+    key: "vr",
+    name: "Viewstamped Replication",
+    summary: "Replicas take turns as primary and keep the log in memory; one that restarts recovers it from a majority.",
+    source: "Liskov and Cowling, Viewstamped Replication Revisited (2012)",
+    measure: Measure::Count,
+    params: PARAMS,
+    build: |values| {
+        let values = Keyed(PARAMS, values);
+        let disk = values.get("disk", Values::flag);
+        values.plan(AnyParams::Vr(Params { common: Common::of(values), disk, mistake: Mistake::of(values) }))
+    },
+};
+
+const PARAMS: &[Param] = &[
+    NODES,
+    TIMEOUT_MIN,
+    TIMEOUT_MAX,
+    HEARTBEAT,
+    flag("disk", "Write the log to disk: slower, but it survives the crash of a majority.", false),
+    SNAPSHOT_ENTRIES,
+    reads(Reads::ReadIndex),
+    SYNC,
+    SESSIONS,
+    Mistake::PARAM,
+];
+
+/// How Viewstamped Replication is set up.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Params {
+    /// Timers, compaction and reads.
+    pub common: Common,
+    /// True if operations are durable before they are acknowledged.
+    pub disk: bool,
+    /// The rule that is broken.
+    pub mistake: Option<Mistake>,
+}
+
+impl Settings for Params {
+    fn check(&self) -> Result<(), (&'static str, String)> {
+        self.common.check()
+    }
+
+    fn patience(&self) -> [Duration; 2] {
+        self.common.timeout
+    }
+
+    fn abilities(&self) -> Abilities {
+        Abilities { volatile_log: !self.disk, ..Abilities::default() }
+    }
+}

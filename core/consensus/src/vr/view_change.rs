@@ -1,0 +1,155 @@
+//! View changes (section 4.2).
+
+use super::{Message, Mistake, Mode, State, Timer, Vr, Why, term};
+use crate::group::Acks;
+use crate::{Index, Outbox, ReplicaSet, Value};
+use switchyard_base::ids::ReplicaId;
+
+/// What a view change or a recovery has received.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Gathered<C, S> {
+    /// The other replicas that sent StartViewChange.
+    pub asking: ReplicaSet,
+    /// The replicas that sent DoViewChange or RecoveryResponse.
+    pub answered: ReplicaSet,
+    /// The highest view in a RecoveryResponse.
+    pub latest: u64,
+    /// The best log with its view, and the highest commit number of all.
+    pub best: Option<(u64, State<C, S>)>,
+}
+
+impl<C, S> Default for Gathered<C, S> {
+    fn default() -> Self {
+        Self { asking: ReplicaSet::EMPTY, answered: ReplicaSet::EMPTY, latest: 0, best: None }
+    }
+}
+
+impl<C, S> Gathered<C, S> {
+    /// The log of the later view is the better one, and within a view the longer.
+    pub fn offer(&mut self, view: u64, state: State<C, S>) {
+        match &mut self.best {
+            None => self.best = Some((view, state)),
+            Some((best_view, best)) => {
+                best.commit = best.commit.max(state.commit);
+                if (view, state.log.last()) > (*best_view, best.log.last()) {
+                    (*best_view, best.log) = (view, state.log);
+                }
+            }
+        }
+    }
+}
+
+impl<C: Value, S: Value> Vr<C, S> {
+    /// From here on nothing of a view before `view` is prepared, even after a crash.
+    pub(super) fn leave_for(&mut self, view: u64, out: &mut Outbox<Self>) {
+        self.mode = Mode::ViewChange;
+        self.waiting.abandon(out);
+        if view > self.numbers.view {
+            (self.numbers.view, self.gathered) = (view, Gathered::default());
+            if self.params.mistake != Some(Mistake::DisklessView) {
+                out.persist((self.numbers, None));
+            }
+        }
+    }
+
+    pub(super) fn change_view(&mut self, view: u64, out: &mut Outbox<Self>) {
+        self.leave_for(view, out);
+        out.note(match self.is_primary() {
+            true => Why::TakesTurn { view },
+            false => Why::ChangesView { view, primary: self.primary() },
+        });
+        self.params.common.set_timeout(Timer::Failure, out);
+        self.ask_for_view(out);
+    }
+
+    pub(super) fn ask_for_view(&mut self, out: &mut Outbox<Self>) {
+        out.send_all(self.group.others(), || Message::StartViewChange { view: self.numbers.view });
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+        self.send_log(out);
+    }
+
+    /// Joins the change to a later view. True if `view` is the one that it is changing to.
+    fn join_change(&mut self, view: u64, out: &mut Outbox<Self>) -> bool {
+        if view > self.numbers.view {
+            self.change_view(view, out);
+        }
+        view == self.numbers.view && self.mode == Mode::ViewChange
+    }
+
+    fn is_view_wanted(&self) -> bool {
+        self.group.is_majority(self.gathered.asking.with(self.group.id))
+    }
+
+    pub(super) fn on_start_view_change(&mut self, from: ReplicaId, view: u64, out: &mut Outbox<Self>) {
+        if self.join_change(view, out) && !self.is_view_wanted() {
+            self.gathered.asking = self.gathered.asking.with(from);
+            self.send_log(out);
+        }
+    }
+
+    fn send_log(&mut self, out: &mut Outbox<Self>) {
+        if !self.is_view_wanted() {
+            return;
+        }
+        let (view, last_normal_view) = (self.numbers.view, self.numbers.last_normal_view);
+        let state = self.state_after(Index::ZERO);
+        if self.is_primary() {
+            return self.on_do_view_change(self.group.id, view, last_normal_view, state, out);
+        }
+        out.note(Why::SentLog { primary: self.primary(), op: self.log.last() });
+        out.send(self.primary(), Message::DoViewChange { view, last_normal_view, state });
+    }
+
+    pub(super) fn on_do_view_change(
+        &mut self,
+        from: ReplicaId,
+        view: u64,
+        last_normal_view: u64,
+        state: State<C, S>,
+        out: &mut Outbox<Self>,
+    ) {
+        if !self.join_change(view, out) || !self.is_primary() {
+            return;
+        }
+        let by_length = self.params.mistake == Some(Mistake::LongestLog);
+        self.gathered.offer(if by_length { 0 } else { last_normal_view }, state);
+        self.gathered.answered = self.gathered.answered.with(from);
+        let quorum = self.gathered.answered;
+        let enough = quorum.contains(self.group.id) && self.group.is_majority(quorum);
+        if let Some((_, best)) = self.gathered.best.take_if(|_| enough) {
+            self.enter(view, best, out);
+            let state = self.state_after(Index::ZERO);
+            out.send_all(self.group.others(), || Message::StartView { view, state: state.clone() });
+            self.begin_view(quorum, out);
+        }
+    }
+
+    pub(super) fn on_start_view(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
+        if view >= self.numbers.view && !self.is_normal_in(view) {
+            self.enter(view, state, out);
+            self.begin_view(ReplicaSet::EMPTY, out);
+        }
+    }
+
+    fn enter(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
+        self.leave_for(view, out);
+        (self.mode, self.numbers.last_normal_view) = (Mode::Normal, view);
+        (self.acks, self.gathered) = (Acks::default(), Gathered::default());
+        self.take_state(state, out);
+    }
+
+    /// Takes up its part in a view whose log it has. A primary chose that log among those of `quorum`.
+    pub(super) fn begin_view(&mut self, quorum: ReplicaSet, out: &mut Outbox<Self>) {
+        let view = self.numbers.view;
+        if !self.is_primary() {
+            out.note(Why::Follows { view, primary: self.primary() });
+            out.cancel_timer(Timer::Heartbeat);
+            return self.params.common.set_timeout(Timer::Failure, out);
+        }
+        out.note(Why::Leads { view, quorum });
+        out.cancel_timer(Timer::Failure);
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+        self.waiting.lead_after(term(view), self.log.last());
+        self.count_acks(out);
+    }
+}

@@ -1,0 +1,253 @@
+//! Zab, ZooKeeper's atomic broadcast: a leader's changes are delivered in its order, and only after all of earlier epochs.
+//!
+//! Replicas without a leader vote for the most advanced among them (`election`). The one they elect has a majority promise a
+//! new epoch, takes the best history of that majority, and has a majority store it whole (`recovery`). Only then does it
+//! broadcast: Propose, Ack, Commit (`broadcast`).
+//!
+//! Zab runs over connections, so its host keeps each link in order. A follower that finds a proposal missing takes its
+//! connection for broken and joins again.
+//!
+//! Sources: F. Junqueira, B. Reed and M. Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN 2011);
+//! A. Medeiros, "ZooKeeper's atomic broadcast protocol: Theory and practice" (2012).
+//!
+//! Simplified: histories travel whole, not as differences; a replica that looks for a leader believes one that says it leads;
+//! entries are commands, not the changes of state that they lead to. Left out: observers, changes of the members.
+
+mod table;
+mod profile;
+mod message;
+mod storage;
+mod election;
+mod recovery;
+mod broadcast;
+
+pub use message::{History, Message, Timer, Vote, Zxid};
+pub use profile::{Mistake, PROFILE, Why};
+pub use storage::{Storage, Write};
+pub use table::{ENTRY, Params};
+
+use super::group::{Acks, Group};
+use super::journal::Executor;
+use super::serve::{Serve as _, Waiting};
+use super::{
+    Boot, Details, Entry, Index, Invariant, Outbox, Protocol, ReplicaSet, ReplicaView, Request, Role, Status, Stored,
+    Term, Value,
+};
+use election::Election;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+
+/// The phases, in their order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[doc(hidden)]
+pub enum Phase {
+    Election,
+    Discovery,
+    Synchronization,
+    Broadcast,
+}
+
+/// How far a leader's followers have come. The leader is in none of the sets.
+#[derive(Clone, Debug, Default, Hash)]
+struct Followers {
+    /// They sent FollowerInfo.
+    joined: ReplicaSet,
+    /// True once the leader's `accepted_epoch` is the new epoch.
+    has_epoch: bool,
+    /// They sent AckEpoch.
+    promised: ReplicaSet,
+    /// They get NewLeader and every proposal after it.
+    connected: ReplicaSet,
+    /// They sent AckNewLeader.
+    synchronized: ReplicaSet,
+    /// They answered since the last count.
+    heard: ReplicaSet,
+    acks: Acks,
+}
+
+/// A replica that runs Zab over commands `C` and snapshots `S`.
+#[derive(Clone, Debug, Hash)]
+pub struct Zab<C, S> {
+    group: Group,
+    params: Params,
+    /// The last epoch that it promised.
+    accepted_epoch: Term,
+    /// The last epoch whose history it took.
+    current_epoch: Term,
+    history: Executor<C, S>,
+    last_zxid: Zxid,
+    #[doc(hidden)]
+    pub phase: Phase,
+    /// `None` in the election.
+    leader: Option<ReplicaId>,
+    election: Election,
+    followers: Followers,
+    /// The highest epoch in a FollowerInfo.
+    highest_epoch: Term,
+    /// The best history in an AckEpoch, if it is better than the leader's: its owner and current epoch.
+    best: Option<(ReplicaId, Term, History<C, S>)>,
+    /// With [`Mistake::AckBeforeDisk`], the history that goes to disk with the next write.
+    unwritten: Option<Write<C, S>>,
+    waiting: Waiting,
+}
+
+impl<C: Value, S: Value> Protocol for Zab<C, S> {
+    type Command = C;
+    type Snapshot = S;
+    type Message = Message<C, S>;
+    type Timer = Timer;
+    type Storage = Storage<C, S>;
+    type Write = Write<C, S>;
+    type Params = Params;
+    type Note = Why;
+
+    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
+        let (group, params) = (Group::of(&boot), boot.params);
+        let Storage { accepted_epoch, current_epoch, history, last_zxid } = boot.storage;
+        out.set_timer(Timer::Failure, Duration::ZERO, Duration::ZERO);
+        Self {
+            group,
+            params,
+            accepted_epoch,
+            current_epoch,
+            history: Executor::start(history, params.common.snapshot_entries, out),
+            last_zxid,
+            phase: Phase::Election,
+            leader: None,
+            election: Election::new(0, Vote { epoch: current_epoch, zxid: last_zxid, id: group.id }),
+            followers: Followers::default(),
+            highest_epoch: Term(0),
+            best: None,
+            unwritten: None,
+            waiting: Waiting::default(),
+        }
+    }
+
+    fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {
+        let follows = self.leader == Some(from);
+        let leads_in = |epoch| self.is_leading() && self.followers.has_epoch && epoch == self.accepted_epoch;
+        let follows_in = |epoch| follows && self.phase == Phase::Broadcast && epoch == self.current_epoch;
+        match message {
+            Message::Vote { round, vote } => self.on_vote(from, round, vote, out),
+            Message::Leading if self.phase == Phase::Election => self.follow(from, out),
+            Message::Nominate => self.follow(from, out),
+            Message::FollowerInfo { accepted_epoch } => self.on_follower_info(from, accepted_epoch, out),
+            Message::NewEpoch { epoch } if follows => self.on_new_epoch(from, epoch, out),
+            Message::AckEpoch { epoch, current_epoch, history } if leads_in(epoch) => {
+                self.on_ack_epoch(from, current_epoch, history, out);
+            }
+            Message::NewLeader { epoch, history } if follows => self.on_new_leader(from, epoch, history, out),
+            Message::AckNewLeader { epoch, last } if leads_in(epoch) => self.on_ack_new_leader(from, last, out),
+            Message::CommitLeader { epoch, commit } if follows => self.on_commit_leader(epoch, commit, out),
+            Message::Propose { zxid, entries } => self.on_propose(from, zxid, entries, out),
+            Message::Ack { zxid } if leads_in(zxid.epoch) => self.on_ack(from, self.index_of(zxid), out),
+            Message::Commit { zxid } if follows_in(zxid.epoch) => drop(self.history.execute(self.index_of(zxid), out)),
+            Message::Ping { epoch, last, commit } if follows_in(epoch) => self.on_ping(from, last, commit, out),
+            Message::Pong { epoch, last } if leads_in(epoch) => self.on_ack(from, last, out),
+            _ => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
+        match (timer, self.status().role) {
+            (Timer::Failure, role) if role != Role::Leader => self.look(out),
+            (Timer::Settle, Role::PreCandidate) => self.on_settled(out),
+            (Timer::Heartbeat, Role::PreCandidate) => self.broadcast_vote(out),
+            (Timer::Heartbeat, Role::Leader) => self.ping(out),
+            (Timer::Quorum, Role::Leader | Role::Candidate) => self.count_followers(out),
+            _ => {}
+        }
+    }
+
+    fn on_request(&mut self, request: Request<C, S>, out: &mut Outbox<Self>) {
+        self.serve(request, self.params.common.reads, out);
+    }
+
+    fn status(&self) -> Status {
+        let role = match (self.phase, self.is_leading()) {
+            (Phase::Election, _) => Role::PreCandidate,
+            (Phase::Broadcast, true) => Role::Leader,
+            (_, true) => Role::Candidate,
+            (_, false) => Role::Follower,
+        };
+        self.history.status(role, self.accepted_epoch, self.leader)
+    }
+
+    fn term_at(&self, index: Index) -> Option<Term> {
+        self.history.log().term_at(index)
+    }
+
+    fn entry(&self, index: Index) -> Option<&Entry<C>> {
+        self.history.log().get(index)
+    }
+
+    fn broken(&self) -> Option<Invariant> {
+        (![self.last_zxid.epoch, self.current_epoch, self.accepted_epoch].is_sorted()).then_some(Invariant::PeriodOrder)
+    }
+
+    fn view(&self) -> ReplicaView {
+        let support = match self.phase {
+            Phase::Election => self.election.agreeing,
+            Phase::Discovery => self.followers.promised,
+            _ => self.followers.synchronized,
+        };
+        let peers = self.followers.acks.views(self.followers.synchronized, self.history.last());
+        ReplicaView { peers, ..ReplicaView::of(self, self.group, support.with(self.group.id)) }
+    }
+
+    fn details(&self) -> Option<Details> {
+        let vote = (self.phase == Phase::Election).then(|| ("vote", self.election.vote.id.into()));
+        Some(Details {
+            part: match self.phase {
+                Phase::Election => "looking",
+                Phase::Discovery => "discovery",
+                Phase::Synchronization => "syncing",
+                Phase::Broadcast if self.is_leading() => "leader",
+                Phase::Broadcast => "follower",
+            },
+            durable: vec![
+                ("acceptedEpoch", self.accepted_epoch.into()),
+                ("currentEpoch", self.current_epoch.into()),
+                ("lastZxid", self.last_zxid.into()),
+            ],
+            volatile: [("delivered", self.history.commit().into())].into_iter().chain(vote).collect(),
+            chosen: Vec::new(),
+        })
+    }
+
+    fn write(storage: &mut Storage<C, S>, write: Write<C, S>) {
+        storage.write(write);
+    }
+
+    fn stored(storage: &Storage<C, S>) -> Stored {
+        storage.history.stored(storage.accepted_epoch)
+    }
+}
+
+impl<C: Value, S: Value> Zab<C, S> {
+    /// Sets the state that an exercise starts from.
+    #[doc(hidden)]
+    pub fn assume(&mut self, leader: Option<ReplicaId>, phase: Phase, commit: Index, followers: ReplicaSet) {
+        (self.leader, self.phase) = (leader, phase);
+        self.history.execute(commit, &mut Outbox::<Self>::of_messages());
+        let synchronized = followers.without(self.group.id);
+        let has_epoch = phase > Phase::Discovery;
+        self.followers = Followers { has_epoch, connected: synchronized, synchronized, ..Followers::default() };
+    }
+
+    fn is_leading(&self) -> bool {
+        self.leader == Some(self.group.id)
+    }
+
+    /// True if the leader and these are a majority.
+    fn is_quorum(&self, followers: ReplicaSet) -> bool {
+        self.group.is_majority(followers.with(self.group.id))
+    }
+
+    fn persist(&mut self, write: Write<C, S>, out: &mut Outbox<Self>) {
+        if let Some(earlier) = self.unwritten.take() {
+            out.persist(earlier);
+        }
+        out.persist(write);
+    }
+}

@@ -1,0 +1,119 @@
+//! Broadcast: Propose, Ack, Commit (DSN paper, phase 3), and the heartbeats by which each side notices the other's loss.
+
+use super::{Message, Mistake, Phase, Timer, Why, Write, Zab, Zxid};
+use crate::serve::{Serve, Waiting};
+use crate::{Edit, Entries, Index, Outbox, ReplicaSet, Value};
+use switchyard_base::ids::ReplicaId;
+
+impl<C: Value, S: Value> Serve for Zab<C, S> {
+    fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        let zxid = self.last_zxid.plus(self.current_epoch, 1);
+        out.send_all(self.followers.connected, || Message::Propose { zxid, entries: entries.clone() });
+        self.append(entries, out);
+        if self.group.others().is_empty() {
+            self.count_acks(out);
+        }
+    }
+
+    fn campaign(&mut self, out: &mut Outbox<Self>) {
+        out.send_all(self.group.others(), || Message::Nominate);
+        self.discover(ReplicaSet::EMPTY, out);
+    }
+
+    fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
+        if let Some(edit) = self.history.compact(index, state) {
+            out.note(Why::Compacted { index });
+            self.persist(Write::History(self.current_epoch, self.last_zxid, edit), out);
+        }
+    }
+
+    fn waiting(&mut self) -> &mut Waiting {
+        &mut self.waiting
+    }
+}
+
+impl<C: Value, S: Value> Zab<C, S> {
+    /// The place of a transaction of the current epoch; 0 if the history lacks it.
+    pub(super) fn index_of(&self, zxid: Zxid) -> Index {
+        let behind = self.last_zxid.plus(zxid.epoch, 0).counter.checked_sub(zxid.counter);
+        behind.map_or(Index::ZERO, |behind| Index(self.history.last().0.saturating_sub(behind)))
+    }
+
+    fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
+        self.last_zxid = self.last_zxid.plus(self.current_epoch, entries.len());
+        if out.is_whole() {
+            self.persist(Write::History(self.current_epoch, self.last_zxid, Edit::Append(entries.clone())), out);
+        }
+        self.history.append(entries);
+    }
+
+    pub(super) fn on_propose(&mut self, from: ReplicaId, zxid: Zxid, entries: Entries<C>, out: &mut Outbox<Self>) {
+        let is_bound = self.leader == Some(from) && zxid.epoch == self.accepted_epoch && self.phase > Phase::Discovery;
+        if zxid.epoch != self.current_epoch || !(is_bound || self.params.mistake == Some(Mistake::TwoEpochs)) {
+            return;
+        }
+        let next = self.last_zxid.plus(zxid.epoch, 1);
+        if zxid == next {
+            self.append(entries, out);
+            out.send(from, Message::Ack { zxid: self.last_zxid });
+            if self.phase == Phase::Broadcast {
+                self.params.common.set_timeout(Timer::Failure, out);
+            }
+        } else if zxid > next && is_bound {
+            self.reconnect(from, out);
+        }
+    }
+
+    fn reconnect(&mut self, leader: ReplicaId, out: &mut Outbox<Self>) {
+        out.note(Why::MissedProposal { zxid: self.last_zxid });
+        self.follow(leader, out);
+    }
+
+    pub(super) fn on_ack(&mut self, from: ReplicaId, index: Index, out: &mut Outbox<Self>) {
+        self.followers.heard = self.followers.heard.with(from);
+        self.followers.acks.raise(from, index);
+        if self.phase == Phase::Broadcast && index > self.history.commit() {
+            self.count_acks(out);
+        }
+    }
+
+    fn count_acks(&mut self, out: &mut Outbox<Self>) {
+        let last = self.history.last();
+        let commit = self.followers.acks.of_majority(self.group, last);
+        if self.history.execute(commit, out) {
+            let zxid = Zxid { counter: self.last_zxid.counter.saturating_sub(last.since(commit)), ..self.last_zxid };
+            out.note(Why::Delivered { zxid });
+            out.send_all(self.followers.connected, || Message::Commit { zxid });
+            self.waiting.advance(commit, out);
+        }
+    }
+
+    pub(super) fn ping(&self, out: &mut Outbox<Self>) {
+        let (epoch, last, commit) = (self.current_epoch, self.history.last(), self.history.commit());
+        out.send_all(self.followers.synchronized, || Message::Ping { epoch, last, commit });
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+    }
+
+    pub(super) fn on_ping(&mut self, leader: ReplicaId, last: Index, commit: Index, out: &mut Outbox<Self>) {
+        if last > self.history.last() {
+            return self.reconnect(leader, out);
+        }
+        self.history.execute(commit, out);
+        self.params.common.set_timeout(Timer::Failure, out);
+        out.send(leader, Message::Pong { epoch: self.current_epoch, last: self.history.last() });
+    }
+
+    pub(super) fn await_followers(&mut self, out: &mut Outbox<Self>) {
+        self.followers.heard = ReplicaSet::EMPTY;
+        let [shortest, _] = self.params.common.timeout;
+        out.set_timer(Timer::Quorum, shortest, shortest);
+    }
+
+    pub(super) fn count_followers(&mut self, out: &mut Outbox<Self>) {
+        if self.is_quorum(self.followers.heard) {
+            return self.await_followers(out);
+        }
+        out.note(Why::LostQuorum { heard: self.followers.heard.with(self.group.id) });
+        self.look(out);
+    }
+}

@@ -1,0 +1,99 @@
+//! Fast leader election. It only picks a prospective leader: safety rests on the phases after it.
+
+use super::{Followers, Message, Mistake, Phase, Timer, Vote, Why, Zab};
+use crate::{Outbox, ReplicaSet, Term, Value};
+use switchyard_base::ids::ReplicaId;
+
+/// A replica's vote in a round.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Election {
+    round: u64,
+    pub vote: Vote,
+    /// The other replicas with the same vote.
+    pub agreeing: ReplicaSet,
+    settling: bool,
+}
+
+impl Election {
+    pub fn new(round: u64, vote: Vote) -> Self {
+        Self { round, vote, agreeing: ReplicaSet::EMPTY, settling: false }
+    }
+}
+
+impl<C: Value, S: Value> Zab<C, S> {
+    /// What the current epoch of a history counts for when histories are compared.
+    pub(super) fn weight(&self, current_epoch: Term) -> Term {
+        if self.params.mistake == Some(Mistake::ZxidOnly) { Term(0) } else { current_epoch }
+    }
+
+    fn own_vote(&self) -> Vote {
+        Vote { epoch: self.weight(self.current_epoch), zxid: self.last_zxid, id: self.group.id }
+    }
+
+    /// Leaves its present part for discovery under `leader`, or for the election.
+    pub(super) fn turn_to(&mut self, leader: Option<ReplicaId>, out: &mut Outbox<Self>) {
+        self.phase = if leader.is_some() { Phase::Discovery } else { Phase::Election };
+        (self.leader, self.followers, self.best) = (leader, Followers::default(), None);
+        self.waiting.abandon(out);
+        for timer in [Timer::Settle, Timer::Heartbeat, Timer::Quorum] {
+            out.cancel_timer(timer);
+        }
+        self.params.common.set_timeout(Timer::Failure, out);
+    }
+
+    pub(super) fn look(&mut self, out: &mut Outbox<Self>) {
+        out.note(Why::Looks { epoch: self.accepted_epoch, zxid: self.last_zxid });
+        self.turn_to(None, out);
+        self.election = Election::new(self.election.round + 1, self.own_vote());
+        self.broadcast_vote(out);
+        self.count_votes(out);
+    }
+
+    pub(super) fn broadcast_vote(&self, out: &mut Outbox<Self>) {
+        let Election { round, vote, .. } = self.election;
+        out.send_all(self.group.others(), || Message::Vote { round, vote });
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+    }
+
+    pub(super) fn on_vote(&mut self, from: ReplicaId, round: u64, vote: Vote, out: &mut Outbox<Self>) {
+        if self.is_leading() {
+            return out.send(from, Message::Leading);
+        }
+        if self.phase != Phase::Election {
+            return;
+        }
+        let own = (self.election.round, self.election.vote);
+        if (round, vote) < own {
+            return out.send(from, Message::Vote { round: own.0, vote: own.1 });
+        }
+        if (round, vote) > own {
+            self.election = Election::new(round, vote.max(self.own_vote()));
+            if self.election.vote == vote {
+                out.note(Why::ChangedVote { candidate: vote.id, zxid: vote.zxid });
+            }
+            out.cancel_timer(Timer::Settle);
+            self.params.common.set_timeout(Timer::Failure, out);
+            self.broadcast_vote(out);
+        }
+        if self.election.vote == vote {
+            self.election.agreeing = self.election.agreeing.with(from);
+            self.count_votes(out);
+        }
+    }
+
+    fn count_votes(&mut self, out: &mut Outbox<Self>) {
+        if !self.election.settling && self.is_quorum(self.election.agreeing) {
+            self.election.settling = true;
+            out.cancel_timer(Timer::Failure);
+            out.set_timer(Timer::Settle, self.params.settle, self.params.settle);
+        }
+    }
+
+    pub(super) fn on_settled(&mut self, out: &mut Outbox<Self>) {
+        match self.election.vote.id {
+            // Followers whose votes settled sooner have joined already.
+            id if id == self.group.id => self.discover(self.followers.joined, out),
+            leader => self.follow(leader, out),
+        }
+    }
+}

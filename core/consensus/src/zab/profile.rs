@@ -1,0 +1,72 @@
+//! The profile of Zab: its terminology, the reasons of its decisions, and its mistakes.
+
+use super::Zxid;
+use crate::Milestone::{Became, Committed, Other, Voted};
+use crate::profile::{mistakes, reasons};
+use crate::{Index, Invariant, Numbering, Profile, ReplicaSet, Role, Term};
+use switchyard_base::ids::ReplicaId;
+
+/// Zab for readers.
+pub const PROFILE: Profile = Profile {
+    numbering: Numbering::FromOne,
+    rosetta: [
+        "epoch",
+        "leader",
+        "follower",
+        "zxid",
+        "Vote, FollowerInfo, NewEpoch",
+        "any node; the most advanced is elected",
+        "the best history is taken whole",
+        "Propose, Ack, Commit",
+        "delivered up to",
+        "3 (n − 1)",
+        "1, to a majority",
+        "1",
+        "the votes, then 6 (n − 1)",
+        "2",
+    ],
+    failover: ["votes", "histories", "first write"],
+    promises: &[Invariant::LogMatching, Invariant::PeriodOrder],
+    mistakes: MISTAKES,
+    reasons: REASONS,
+};
+
+mistakes! {
+    EpochForgotten "epoch_forgotten" [ElectionSafety] "What if the promised epoch were not on disk?";
+    ZxidOnly "zxid_only" [LeaderCompleteness, StateMachineSafety] "What if histories were compared by their last zxid alone?";
+    AckBeforeDisk "ack_before_disk" [LeaderCompleteness, StateMachineSafety] "What if a follower acknowledged the new history before it is on disk?";
+    TwoEpochs "two_epochs" [LeaderCompleteness, StateMachineSafety] "What if a follower took proposals of the old epoch after promising the next?";
+    NoTruncation "no_truncation" [StateMachineSafety, LeaderCompleteness] "What if a returning follower only appended what it lacks?";
+    CommitAcked "commit_acked" [StateMachineSafety, LeaderCompleteness] "What if a joining follower were told to commit what it acknowledged?";
+}
+
+reasons! { "ZabWhy":
+    Looks { epoch: Term, zxid: Zxid } => Became(Role::PreCandidate, epoch),
+        "{node} looks for a leader and votes for itself, with zxid {zxid}";
+    ChangedVote { candidate: ReplicaId, zxid: Zxid } => Voted { binds: false },
+        "{node} votes for {candidate}, with zxid {zxid}: it is ahead by epoch, zxid or number";
+    Discovers { epoch: Term } => Became(Role::Candidate, epoch),
+        "{node} is the prospective leader and waits for a majority to join";
+    Joins { epoch: Term, leader: ReplicaId } => Became(Role::Follower, epoch),
+        "{node} joins {leader}; the last epoch that it promised is {epoch}";
+    ProposedEpoch { epoch: Term } => Became(Role::Candidate, epoch),
+        "{node} proposes epoch {epoch}, one above all that its majority has promised";
+    PromisedEpoch { epoch: Term, leader: ReplicaId } => Became(Role::Follower, epoch),
+        "{node} promises epoch {epoch} to {leader} and sends its history";
+    EpochOver { epoch: Term, promised: Term } => Other,
+        "{node} gives up epoch {epoch}: epoch {promised} has been promised";
+    ChoseHistory { owner: ReplicaId, zxid: Zxid } => Other,
+        "{node} takes the history of {owner}, up to zxid {zxid}: the best of its majority";
+    TookHistory { epoch: Term, zxid: Zxid } => Other,
+        "{node} takes the history of epoch {epoch}, up to zxid {zxid}, in place of its own";
+    Leads { epoch: Term, quorum: ReplicaSet } => Became(Role::Leader, epoch),
+        "{node} leads epoch {epoch}: its history is on {quorum}";
+    Delivered { zxid: Zxid } => Committed,
+        "{node} commits up to zxid {zxid}: a majority has acknowledged it";
+    MissedProposal { zxid: Zxid } => Other,
+        "{node} has missed a proposal after zxid {zxid}: its connection broke";
+    LostQuorum { heard: ReplicaSet } => Other,
+        "{node} stops leading: it has only {heard}, which is no majority";
+    Compacted { index: Index } => Other,
+        "{node} replaces its history up to entry {index} by a snapshot";
+}

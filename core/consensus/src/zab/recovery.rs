@@ -1,0 +1,202 @@
+//! Discovery and synchronization: a new epoch, and one history for a majority (DSN paper, phases 1 and 2).
+
+use super::{History, Message, Mistake, Phase, Timer, Why, Write, Zab};
+use crate::{Index, Outbox, ReplicaSet, Term, Value};
+use switchyard_base::ids::ReplicaId;
+
+/// The follower's side.
+impl<C: Value, S: Value> Zab<C, S> {
+    pub(super) fn follow(&mut self, leader: ReplicaId, out: &mut Outbox<Self>) {
+        out.note(Why::Joins { epoch: self.accepted_epoch, leader });
+        self.turn_to(Some(leader), out);
+        out.send(leader, Message::FollowerInfo { accepted_epoch: self.accepted_epoch });
+    }
+
+    /// An epoch is promised once, so that it has one leader.
+    pub(super) fn on_new_epoch(&mut self, leader: ReplicaId, epoch: Term, out: &mut Outbox<Self>) {
+        if epoch < self.accepted_epoch {
+            self.give_up(epoch, self.accepted_epoch, out);
+        } else if epoch > self.accepted_epoch {
+            out.note(Why::PromisedEpoch { epoch, leader });
+            self.promise(epoch, out);
+            self.phase = Phase::Synchronization;
+            out.send(leader, Message::AckEpoch { epoch, current_epoch: self.current_epoch, history: self.whole() });
+        }
+    }
+
+    pub(super) fn on_new_leader(
+        &mut self,
+        leader: ReplicaId,
+        epoch: Term,
+        history: History<C, S>,
+        out: &mut Outbox<Self>,
+    ) {
+        if epoch != self.accepted_epoch {
+            return self.give_up(epoch, self.accepted_epoch, out);
+        }
+        // Within an epoch a history only grows: a NewLeader that comes late must not cut acknowledged proposals.
+        if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
+            out.note(Why::TookHistory { epoch, zxid: history.last });
+            let history =
+                if self.params.mistake == Some(Mistake::NoTruncation) { self.extended(history) } else { history };
+            let write = self.take(history, out);
+            if self.params.mistake != Some(Mistake::AckBeforeDisk) {
+                self.persist(write, out);
+            } else if let Some(earlier) = self.unwritten.replace(write) {
+                out.persist(earlier);
+            }
+        }
+        self.phase = self.phase.max(Phase::Synchronization);
+        self.params.common.set_timeout(Timer::Failure, out);
+        out.send(leader, Message::AckNewLeader { epoch, last: self.history.last() });
+    }
+
+    pub(super) fn on_commit_leader(&mut self, epoch: Term, commit: Index, out: &mut Outbox<Self>) {
+        if self.phase >= Phase::Synchronization && epoch == self.current_epoch && epoch == self.accepted_epoch {
+            self.phase = Phase::Broadcast;
+            self.params.common.set_timeout(Timer::Failure, out);
+            self.history.execute(commit, out);
+        }
+    }
+
+    fn give_up(&mut self, epoch: Term, promised: Term, out: &mut Outbox<Self>) {
+        out.note(Why::EpochOver { epoch, promised });
+        self.look(out);
+    }
+
+    fn promise(&mut self, epoch: Term, out: &mut Outbox<Self>) {
+        self.accepted_epoch = epoch;
+        if self.params.mistake != Some(Mistake::EpochForgotten) {
+            self.persist(Write::Promise(epoch), out);
+        }
+        self.params.common.set_timeout(Timer::Failure, out);
+    }
+
+    fn whole(&self) -> History<C, S> {
+        History { log: self.history.after(Index::ZERO), last: self.last_zxid }
+    }
+
+    /// This replica's history with the entries of `leaders` that have later zxids: a DIFF without its TRUNC (ZOOKEEPER-1154).
+    fn extended(&self, leaders: History<C, S>) -> History<C, S> {
+        let mut own = self.whole().log;
+        let (epoch, last) = (self.history.log().last_term(), own.last());
+        if leaders.log.previous > last {
+            return leaders;
+        }
+        let places = (leaders.log.previous.next().0..).map(Index).zip(leaders.log.entries.iter());
+        let later = places.filter(|(index, entry)| (entry.term, *index) > (epoch, last)).map(|(_, entry)| entry);
+        own.entries = own.entries.iter().chain(later).cloned().collect();
+        History { log: own, last: leaders.last }
+    }
+
+    /// Takes `history` as that of the promised epoch.
+    fn take(&mut self, history: History<C, S>, out: &mut Outbox<Self>) -> Write<C, S> {
+        (self.current_epoch, self.last_zxid) = (self.accepted_epoch, history.last);
+        Write::History(self.current_epoch, self.last_zxid, self.history.replace(history.log, out))
+    }
+}
+
+/// The leader's side.
+impl<C: Value, S: Value> Zab<C, S> {
+    pub(super) fn discover(&mut self, joined: ReplicaSet, out: &mut Outbox<Self>) {
+        out.note(Why::Discovers { epoch: self.accepted_epoch });
+        self.turn_to(Some(self.group.id), out);
+        self.followers.joined = joined;
+        self.count_joined(out);
+    }
+
+    pub(super) fn on_follower_info(&mut self, from: ReplicaId, accepted: Term, out: &mut Outbox<Self>) {
+        self.highest_epoch = self.highest_epoch.max(accepted);
+        self.followers.joined = self.followers.joined.with(from);
+        let epoch = self.accepted_epoch;
+        match () {
+            () if !self.is_leading() => {}
+            () if !self.followers.has_epoch => self.count_joined(out),
+            () if accepted < epoch => out.send(from, Message::NewEpoch { epoch }),
+            () if accepted == epoch => self.connect(from, out),
+            () => self.give_up(epoch, accepted, out),
+        }
+    }
+
+    fn count_joined(&mut self, out: &mut Outbox<Self>) {
+        if self.is_quorum(self.followers.joined) {
+            let epoch = self.highest_epoch.max(self.accepted_epoch).next();
+            out.note(Why::ProposedEpoch { epoch });
+            self.promise(epoch, out);
+            self.followers.has_epoch = true;
+            out.send_all(self.followers.joined, || Message::NewEpoch { epoch });
+            self.count_promises(out);
+        }
+    }
+
+    /// A follower that has promised this epoch gets the history as soon as it is chosen.
+    fn connect(&mut self, follower: ReplicaId, out: &mut Outbox<Self>) {
+        self.followers.connected = self.followers.connected.with(follower);
+        if self.phase > Phase::Discovery {
+            out.send(follower, Message::NewLeader { epoch: self.accepted_epoch, history: self.whole() });
+        }
+    }
+
+    pub(super) fn on_ack_epoch(
+        &mut self,
+        from: ReplicaId,
+        current: Term,
+        history: History<C, S>,
+        out: &mut Outbox<Self>,
+    ) {
+        self.connect(from, out);
+        if self.phase == Phase::Discovery {
+            let own = (self.current_epoch, self.last_zxid);
+            let (epoch, zxid) = self.best.as_ref().map_or(own, |(_, epoch, best)| (*epoch, best.last));
+            if (self.weight(current), history.last) > (self.weight(epoch), zxid) {
+                self.best = Some((from, current, history));
+            }
+            self.followers.promised = self.followers.promised.with(from);
+            self.count_promises(out);
+        }
+    }
+
+    fn count_promises(&mut self, out: &mut Outbox<Self>) {
+        if !self.is_quorum(self.followers.promised) {
+            return;
+        }
+        let (owner, _, history) = self.best.take().unwrap_or_else(|| (self.group.id, self.current_epoch, self.whole()));
+        out.note(Why::ChoseHistory { owner, zxid: history.last });
+        let write = self.take(history, out);
+        self.persist(write, out);
+        self.phase = Phase::Synchronization;
+        self.params.common.set_timeout(Timer::Failure, out);
+        let (epoch, history) = (self.accepted_epoch, self.whole());
+        out.send_all(self.followers.connected, || Message::NewLeader { epoch, history: history.clone() });
+        self.count_synchronized(out);
+    }
+
+    pub(super) fn on_ack_new_leader(&mut self, from: ReplicaId, last: Index, out: &mut Outbox<Self>) {
+        if self.phase == Phase::Discovery {
+            return;
+        }
+        self.followers.connected = self.followers.connected.with(from);
+        self.followers.synchronized = self.followers.synchronized.with(from);
+        if self.phase == Phase::Synchronization {
+            return self.count_synchronized(out);
+        }
+        self.on_ack(from, last, out);
+        let commit = if self.params.mistake == Some(Mistake::CommitAcked) { last } else { self.history.commit() };
+        out.send(from, Message::CommitLeader { epoch: self.accepted_epoch, commit });
+    }
+
+    fn count_synchronized(&mut self, out: &mut Outbox<Self>) {
+        if !self.is_quorum(self.followers.synchronized) {
+            return;
+        }
+        let (epoch, commit) = (self.accepted_epoch, self.history.last());
+        out.note(Why::Leads { epoch, quorum: self.followers.synchronized.with(self.group.id) });
+        self.phase = Phase::Broadcast;
+        self.history.execute(commit, out);
+        out.send_all(self.followers.synchronized, || Message::CommitLeader { epoch, commit });
+        out.lead(epoch);
+        out.cancel_timer(Timer::Failure);
+        self.params.common.set_heartbeat(Timer::Heartbeat, out);
+        self.await_followers(out);
+    }
+}

@@ -1,0 +1,50 @@
+//! Persistent state, and the writes that change it.
+
+use super::Zxid;
+use crate::{Edit, Journal, Term, Value};
+
+/// What survives a crash.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Storage<C, S> {
+    #[doc(hidden)]
+    pub accepted_epoch: Term,
+    #[doc(hidden)]
+    pub current_epoch: Term,
+    #[doc(hidden)]
+    pub history: Journal<C, S>,
+    #[doc(hidden)]
+    pub last_zxid: Zxid,
+}
+
+impl<C, S> Default for Storage<C, S> {
+    fn default() -> Self {
+        Self {
+            accepted_epoch: Term(0),
+            current_epoch: Term(0),
+            history: Journal::default(),
+            last_zxid: Zxid::default(),
+        }
+    }
+}
+
+/// A change of the storage.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Write<C, S> {
+    /// The promise of an epoch.
+    Promise(Term),
+    /// The current epoch, the last zxid and the history, in one step.
+    History(Term, Zxid, Edit<C, S>),
+}
+
+impl<C: Value, S: Value> Storage<C, S> {
+    pub(super) fn write(&mut self, write: Write<C, S>) {
+        match write {
+            Write::Promise(epoch) => self.accepted_epoch = epoch,
+            Write::History(epoch, zxid, edit) => {
+                (self.accepted_epoch, self.current_epoch, self.last_zxid) =
+                    (self.accepted_epoch.max(epoch), epoch, zxid);
+                self.history.edit(edit);
+            }
+        }
+    }
+}

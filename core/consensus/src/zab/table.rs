@@ -1,0 +1,71 @@
+//! The parameters of Zab, and its entry in the table of control planes.
+
+use super::Mistake;
+use crate::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN, reads};
+use crate::table::{SESSIONS, SYNC, time};
+use crate::{Abilities, AnyParams, Common, Plan, Reads, Settings};
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{Entry, Measure, Param, Values};
+
+/// In milliseconds.
+const SETTLE: u64 = 20;
+
+/// Zab as people choose it.
+pub const ENTRY: Entry<Plan> = Entry {
+    key: "zab",
+    name: "Zab",
+    summary: "A new leader first gives a majority the best history, whole; its own changes follow in their order.",
+    source: "Junqueira, Reed and Serafini, Zab: High-performance broadcast for primary-backup systems (2011)",
+    measure: Measure::Count,
+    params: PARAMS,
+    build: |values| {
+        let values = Keyed(PARAMS, values);
+        let settle = values.get("settle", Values::duration);
+        values.plan(AnyParams::Zab(Params { common: Common::of(values), settle, mistake: Mistake::of(values) }))
+    },
+};
+
+const PARAMS: &[Param] = &[
+    NODES,
+    TIMEOUT_MIN,
+    TIMEOUT_MAX,
+    HEARTBEAT,
+    time("settle", "How long a vote with a majority waits for a better one.", SETTLE),
+    SNAPSHOT_ENTRIES,
+    reads(Reads::Local),
+    SYNC,
+    SESSIONS,
+    Mistake::PARAM,
+];
+
+/// How Zab is set up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Params {
+    /// Timers, compaction and reads.
+    pub common: Common,
+    /// How long a vote with a majority waits for a better one.
+    pub settle: Duration,
+    /// The rule that is broken.
+    pub mistake: Option<Mistake>,
+}
+
+impl Default for Params {
+    fn default() -> Self {
+        let common = Common { reads: Reads::Local, ..Common::default() };
+        Self { common, settle: Duration::from_millis(SETTLE), mistake: None }
+    }
+}
+
+impl Settings for Params {
+    fn check(&self) -> Result<(), (&'static str, String)> {
+        self.common.check()
+    }
+
+    fn patience(&self) -> [Duration; 2] {
+        self.common.timeout
+    }
+
+    fn abilities(&self) -> Abilities {
+        Abilities { ordered_links: true, ..Abilities::default() }
+    }
+}

@@ -1,0 +1,248 @@
+//! Compose files: the services of an application, their dependencies and their health checks.
+//!
+//! Read as the Compose specification has them: `depends_on` (a list, or a map with conditions), `links` and what else makes
+//! a service wait for another, `healthcheck`, `restart`, `deploy` (replicas, mode, resources, restart policy, update order,
+//! placement), the older `cpus`, `mem_limit` and `mem_reservation`, `labels`, `profiles`, and services of a `provider`.
+//! Merge keys, `extends`, `!reset`, `!override` and `x-` fields work, and so do files of the first version, which have their
+//! services at the top. Variables in `.env`, files that `include` and `extends` name and `compose.override.yaml` are read
+//! where they are beside the file; a variable without a value is empty. Limits reserve nothing, and a container that fails
+//! its checks is only marked.
+//!
+//! A service that others wait for to complete is a job, and one that they wait for to become healthy has the check of its
+//! image if it says none. A file says nothing of machines, sizes of images and times to start, so these are assumed, which
+//! the summary reports; notes list the unused fields.
+
+mod depends;
+mod deploy;
+mod dotenv;
+mod extends;
+mod files;
+mod health;
+mod merge;
+mod profiles;
+mod project;
+mod restart;
+mod text;
+mod variables;
+
+use super::assumed;
+use super::quantity::bytes;
+use super::tree::{each, entries, field, labels, misfit, need, note_others, read, text as word};
+use super::{Beside, Imported, counted};
+use files::Files;
+use project::Project;
+use std::collections::BTreeSet;
+use switchyard_base::clock::Duration;
+use switchyard_base::yaml::{self, Node, Pair, ReadError, Value};
+use switchyard_scenario::{
+    Condition, Expression, Image, Operator, RestartPolicy, Scenario, ScenarioError, ServiceKind, ServiceSpec,
+};
+
+/// Keys of a file that have no meaning here and are not worth a word.
+const SILENT: [&str; 4] = ["version", "name", "services", "include"];
+/// Keys of a service that are read, or only say what happens inside of its containers.
+const USED: [&str; 29] = [
+    "image",
+    "build",
+    "provider",
+    "depends_on",
+    "links",
+    "volumes_from",
+    "network_mode",
+    "net",
+    "ipc",
+    "pid",
+    "healthcheck",
+    "restart",
+    "deploy",
+    "scale",
+    "cpus",
+    "mem_limit",
+    "mem_reservation",
+    "labels",
+    "gpus",
+    "profiles",
+    "container_name",
+    "hostname",
+    "command",
+    "entrypoint",
+    "environment",
+    "env_file",
+    "working_dir",
+    "user",
+    "init",
+];
+
+/// A service of the file, on its way into the scenario.
+struct Service {
+    spec: ServiceSpec,
+    profiles: Vec<String>,
+    /// What it starts without, where that does not start.
+    optional: BTreeSet<String>,
+}
+
+pub(super) fn read_file(name: &str, text: &str, beside: Beside) -> Result<Imported, ScenarioError> {
+    let mut files = Files::new(beside);
+    read_all(name, text, &mut files).map_err(|error| files.placed(error))
+}
+
+fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, ScenarioError> {
+    let mut project = Project::first(name, files)?;
+    let mut root = project.read_first(name, text, files)?;
+    merge::settle(&mut root);
+    let mut services = match field(&root, "services") {
+        None if root.get("services").is_some() || files.incomplete => Vec::new(),
+        _ => need(&root, "services", |node| services(node, files))?,
+    };
+    if services.is_empty() {
+        let missing = if files.incomplete { ", and those that it includes are not beside it" } else { "" };
+        return Err(ScenarioError::whole(format!("there are no services in this file{missing}")));
+    }
+    profiles::choose(&mut services, project.variables.get("COMPOSE_PROFILES").unwrap_or_default(), &mut files.ignored);
+    project.variables.note_unset(&mut files.ignored);
+    note_others(&root, &SILENT, "the file", &mut files.ignored)?;
+    let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
+    let nodes = assumed::nodes(&services, assumed::HOST);
+    assumed::made_up(&nodes).into_iter().for_each(|note| files.ignored.add(note));
+    let count = nodes.iter().map(|node| node.count).sum();
+    services.iter_mut().for_each(|service| deploy::bound(service, count));
+    let title = read(&root, "name", word)?.unwrap_or_else(|| name.to_owned());
+    let count = counted(services.len(), "service", "services");
+    let summary = format!(
+        "{count} of a Compose file. It says nothing of machines, sizes of images and times to start: {}.",
+        assumed::WORDS
+    );
+    let scenario = Scenario { title, summary, nodes, ..assumed::scenario(services) };
+    Ok(Imported { scenario, ignored: std::mem::take(&mut files.ignored).sentences() })
+}
+
+/// Whether a text in YAML that is no scenario is a Compose file, by the keys at its top.
+pub(super) fn is_one(keys: &[String], text: &str) -> bool {
+    let has = |key: &str| keys.iter().any(|known| known == key);
+    match () {
+        () if has("nodes") => false,
+        () if has("services") || has("include") => true,
+        () if has("version") => false,
+        () => yaml::documents(text).is_ok_and(|all| all.first().is_some_and(project::is_first_version)),
+    }
+}
+
+fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
+    // What is called x-something and runs nothing is a part for others.
+    let runs = |pair: &&Pair| {
+        !pair.key.starts_with("x-") || ["image", "build", "provider"].iter().any(|key| pair.node.get(key).is_some())
+    };
+    let pairs: Vec<&Pair> = entries(node)?.iter().filter(runs).collect();
+    let names: BTreeSet<&str> = pairs.iter().map(|pair| pair.key.as_ref()).collect();
+    let read = |pair: &&Pair| service(pair, &names, files).map_err(|error| error.within(&pair.key));
+    let mut services = pairs.iter().map(read).collect::<Result<Vec<_>, _>>()?;
+    // What others wait for to complete comes to an end.
+    let awaited = |service: &Service| {
+        let ends = service.spec.depends_on.iter().filter(|(_, condition)| **condition == Condition::Completed);
+        ends.map(|(name, _)| name.clone()).collect::<Vec<_>>()
+    };
+    let jobs: BTreeSet<String> = services.iter().flat_map(awaited).collect();
+    for Service { spec, .. } in &mut services {
+        if jobs.contains(&spec.name) || spec.kind == ServiceKind::Job {
+            spec.kind = ServiceKind::Job;
+            spec.work = Some(assumed::WORK);
+            if spec.restart.policy == Some(RestartPolicy::Always) {
+                spec.restart.policy = Some(RestartPolicy::OnFailure);
+            }
+        }
+    }
+    watched(&mut services, &pairs, files)?;
+    Ok(services)
+}
+
+/// What others wait for to become healthy is watched: by the check of its image, if the file has none for it.
+fn watched(services: &mut [Service], pairs: &[&Pair], files: &mut Files) -> Result<(), ReadError> {
+    let mut assumed = BTreeSet::new();
+    for (place, pair) in pairs.iter().enumerate() {
+        let awaited = services[place].spec.depends_on.iter().filter(|it| *it.1 == Condition::Healthy);
+        let awaited: Vec<String> = awaited.map(|it| it.0.clone()).collect();
+        for name in awaited {
+            let Some(other) = services.iter().position(|other| other.spec.name == name) else { continue };
+            if services[other].spec.health.is_some() {
+                continue;
+            }
+            if field(&pairs[other].node, "provider").is_some() {
+                services[place].spec.depends_on.insert(name, Condition::Started);
+                continue;
+            }
+            if field(&pairs[other].node, "healthcheck").is_some() {
+                let at = field(&pair.node, "depends_on").and_then(|node| node.get(&name)).unwrap_or(&pair.node);
+                let message = format!("the healthcheck of {name} is disabled, so it never becomes healthy");
+                return Err(ReadError::at(at.mark, message).within(&name).within("depends_on").within(&pair.key));
+            }
+            assumed.insert(other);
+        }
+    }
+    for place in assumed {
+        let spec = &mut services[place].spec;
+        files.ignored.add(format!("{} has no healthcheck, so that of its image is assumed", spec.name));
+        spec.health = Some(health::usual());
+    }
+    Ok(())
+}
+
+fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Service, ReadError> {
+    let (name, node) = (pair.key.as_ref(), &pair.node);
+    let mut spec = ServiceSpec {
+        name: name.to_owned(),
+        replicas: 1,
+        start: assumed::START,
+        image: image(name, node, files)?,
+        update: deploy::one_by_one(),
+        restart: restart::docker(),
+        ..ServiceSpec::default()
+    };
+    if field(node, "provider").is_some() {
+        spec.start = Duration::ZERO;
+    }
+    read(node, "restart", |policy| restart::restart(policy, &mut spec.restart))?;
+    let needs = depends::needs(pair, names, files)?;
+    spec.depends_on = needs.conditions;
+    let ignored = &mut files.ignored;
+    spec.health = read(node, "healthcheck", |it| health::health(it, ignored))?.flatten();
+    spec.labels = read(node, "labels", labels)?.unwrap_or_default();
+    spec.limits.cpu = read(node, "cpus", deploy::cpus)?;
+    spec.limits.memory = read(node, "mem_limit", bytes)?;
+    spec.requests.memory = read(node, "mem_reservation", bytes)?;
+    spec.replicas = read(node, "scale", deploy::count)?.unwrap_or(1);
+    read(node, "deploy", |part| deploy::deploy(part, &mut spec, ignored))?;
+    if field(node, "gpus").is_some() {
+        deploy::require(
+            &mut spec,
+            Expression { key: "gpu".to_owned(), operator: Operator::Exists, values: Vec::new() },
+        );
+    }
+    deploy::reserve(&mut spec);
+    note_others(node, &USED, "a service", ignored)?;
+    let profiles = read(node, "profiles", |list| each(list, word))?.unwrap_or_default();
+    Ok(Service { spec, profiles, optional: needs.optional })
+}
+
+fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
+    let named = |name: String| Image { name, size: assumed::IMAGE };
+    if let Some(provider) = field(node, "provider") {
+        let kind = read(provider, "type", word).map_err(|error| error.within("provider"))?.unwrap_or_default();
+        files.ignored.add(format!("{name} comes from a provider ({kind}) and is taken to be there at once"));
+        return Ok(Image { name: format!("{name} (provided)"), size: 0.0 });
+    }
+    // Without the values of its variables there may be nothing left of a name.
+    if let Some(image) = read(node, "image", word)?.filter(|image| image.contains(char::is_alphanumeric)) {
+        return Ok(named(image));
+    }
+    if field(node, "build").is_some() {
+        return Ok(named(format!("{name} (built)")));
+    }
+    match &node.value {
+        // In a file that is not there, there may be more of it.
+        Value::Map(_) if files.incomplete || node.get("image").or(node.get("build")).is_some() => {
+            Ok(named(name.to_owned()))
+        }
+        Value::Map(_) => Err(ReadError::at(node.mark, "this service has neither an image nor a build")),
+        _ => Err(misfit(node, "a map of a service's settings")),
+    }
+}

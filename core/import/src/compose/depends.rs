@@ -1,0 +1,109 @@
+//! Dependencies of a Compose service: `depends_on`, and services whose network or volumes it shares.
+
+use super::files::{Files, together};
+use super::text::flag;
+use crate::tree::{each, entries, field, one_of, read, text};
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::hint::{hint, short};
+use switchyard_base::yaml::{Mark, Node, Pair, ReadError, Value};
+use switchyard_scenario::Condition;
+
+const CONDITIONS: [(&str, Condition); 3] = [
+    ("service_started", Condition::Started),
+    ("service_healthy", Condition::Healthy),
+    ("service_completed_successfully", Condition::Completed),
+];
+
+/// What a service waits for.
+#[derive(Debug, Default)]
+pub(super) struct Needs {
+    pub conditions: BTreeMap<String, Condition>,
+    /// Those of them that it starts without, where they do not start.
+    pub optional: BTreeSet<String>,
+}
+
+/// Reads what `service` waits for, out of the services that there are.
+pub(super) fn needs(service: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Needs, ReadError> {
+    let mut reader = Reader { service, names, files, needs: Needs::default() };
+    reader.shared()?;
+    if let Some(node) = field(&service.node, "depends_on") {
+        let read = match node.value {
+            Value::Map(_) => reader.map(node),
+            _ => reader.list(node, |name| name),
+        };
+        read.map_err(|error| error.within("depends_on"))?;
+    }
+    Ok(reader.needs)
+}
+
+struct Reader<'r, 'b> {
+    service: &'r Pair<'r>,
+    names: &'r BTreeSet<&'r str>,
+    files: &'r mut Files<'b>,
+    needs: Needs,
+}
+
+impl Reader<'_, '_> {
+    /// Adds a service that this one waits for. It may be in a file that was not read: then it is told, and left out.
+    fn add(&mut self, mark: Mark, name: &str, condition: Condition) -> Result<(), ReadError> {
+        if self.names.contains(name) {
+            self.needs.conditions.insert(name.to_owned(), condition);
+            return Ok(());
+        }
+        if self.files.incomplete || !together(mark, self.service.key_mark) {
+            self.files.ignored.add(format!("{} depends on {}, which is not defined", self.service.key, short(name)));
+            return Ok(());
+        }
+        let known: Vec<_> = self.names.iter().copied().collect();
+        let message = format!("there is no service {name:?}: they are {}{}", known.join(", "), hint(name, &known));
+        Err(ReadError::at(mark, message))
+    }
+
+    fn list(&mut self, node: &Node, name_of: fn(&str) -> &str) -> Result<(), ReadError> {
+        let listed = each(node, |item| Ok((item.mark, text(item)?)))?;
+        let mut listed = listed.iter().enumerate();
+        listed.try_for_each(|(place, (mark, word))| {
+            self.add(*mark, name_of(word), Condition::Started).map_err(|error| error.within_list(place))
+        })
+    }
+
+    fn map(&mut self, node: &Node) -> Result<(), ReadError> {
+        for pair in entries(node)? {
+            let within = |error: ReadError| error.within(&pair.key);
+            let required = read(&pair.node, "required", flag).map_err(within)?.unwrap_or(true);
+            let condition = read(&pair.node, "condition", |it| one_of(it, &CONDITIONS)).map_err(within)?;
+            if field(&pair.node, "restart").is_some() {
+                let message = "restart in depends_on is not used: a service is not restarted with those it depends on";
+                self.files.ignored.add(message);
+            }
+            if !required {
+                if !self.names.contains(pair.key.as_ref()) {
+                    self.files.ignored.add(format!("{} is not defined and not required", pair.key));
+                    continue;
+                }
+                self.needs.optional.insert(pair.key.to_string());
+            }
+            self.add(pair.node.mark, &pair.key, condition.unwrap_or(Condition::Started)).map_err(within)?;
+        }
+        Ok(())
+    }
+
+    /// Services whose network, volumes or processes this one shares have to be there first.
+    fn shared(&mut self) -> Result<(), ReadError> {
+        let node = &self.service.node;
+        if let Some(links) = field(node, "links") {
+            // `service:alias`
+            self.list(links, |link| link.split(':').next().unwrap_or(link)).map_err(|error| error.within("links"))?;
+        }
+        let modes = ["network_mode", "ipc", "pid", "net"].map(|key| read(node, key, text));
+        let modes = modes.into_iter().collect::<Result<Vec<_>, _>>()?;
+        let volumes = read(node, "volumes_from", |list| each(list, text))?.unwrap_or_default();
+        // `service:name`, and for volumes `name:ro`, too. A container of another project is no service here.
+        let of_modes = modes.iter().flatten().filter_map(|mode| mode.strip_prefix("service:"));
+        let of_volumes = volumes.iter().map(|volume| volume.split(':').next().unwrap_or(volume));
+        for name in of_modes.chain(of_volumes).filter(|name| self.names.contains(name)) {
+            self.needs.conditions.insert(name.to_owned(), Condition::Started);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,201 @@
+//! The `deploy` section of a Compose service: replicas, resources, restart policy, update order, placement.
+
+use super::restart;
+use super::text::whole;
+use crate::assumed::NODES;
+use crate::quantity::bytes;
+use crate::tree::{Ignored, each, field, labels, misfit, note_others, one_of, read, text};
+use switchyard_base::hint::short;
+use switchyard_base::yaml::{Node, ReadError, Value};
+use switchyard_scenario::{
+    Amounts, CONTAINERS, Expression, HOSTNAME, Operator, Portion, ServiceKind, ServiceSpec, Spread, Unsatisfied,
+    UpdateStrategy,
+};
+
+/// What a service runs as.
+#[derive(Clone, Copy, PartialEq)]
+enum Mode {
+    Replicated,
+    /// On each node.
+    Global,
+    Job,
+    GlobalJob,
+}
+
+const MODES: [(&str, Mode); 4] = [
+    ("replicated", Mode::Replicated),
+    ("global", Mode::Global),
+    ("replicated-job", Mode::Job),
+    ("global-job", Mode::GlobalJob),
+];
+
+pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Result<(), ReadError> {
+    if let Some(replicas) = read(node, "replicas", count)? {
+        spec.replicas = replicas;
+    }
+    match read(node, "mode", |it| one_of(it, &MODES))?.unwrap_or(Mode::Replicated) {
+        Mode::Replicated => {}
+        Mode::Global => (spec.kind, spec.replicas) = (ServiceKind::Daemon, 1),
+        Mode::Job => {
+            spec.kind = ServiceKind::Job;
+            spec.parallelism = read(node, "max_concurrent", count)?.filter(|most| *most > 0);
+        }
+        Mode::GlobalJob => {
+            (spec.kind, spec.replicas) = (ServiceKind::Job, NODES);
+            ignored.add("a global job has 1 container per node at the start");
+        }
+    }
+    if let Some(resources) = field(node, "resources") {
+        for (key, amounts) in [("limits", &mut spec.limits), ("reservations", &mut spec.requests)] {
+            read(resources, key, |part| read_amounts(part, amounts, ignored))
+                .map_err(|error| error.within("resources"))?;
+        }
+        let devices = field(resources, "reservations").and_then(|part| field(part, "devices"));
+        devices
+            .map_or(Ok(()), |devices| self::devices(devices, spec))
+            .map_err(|error| error.within("devices").within("reservations").within("resources"))?;
+    }
+    read(node, "restart_policy", |part| restart::policy(part, &mut spec.restart, ignored))?;
+    if let Some(update) = read(node, "update_config", |part| update(part, ignored))? {
+        spec.update = update;
+    }
+    read(node, "placement", |part| placement(part, spec, ignored))?;
+    if let Some(labels) = read(node, "labels", labels)? {
+        spec.labels.extend(labels);
+    }
+    let used = ["resources", "restart_policy", "update_config", "placement", "labels"];
+    note_others(node, &[&["replicas", "mode", "max_concurrent"], &used[..]].concat(), "deploy", ignored)
+}
+
+/// How many containers.
+pub(super) fn count(node: &Node) -> Result<u16, ReadError> {
+    Ok(whole(node, CONTAINERS as u32)? as u16)
+}
+
+/// Processors: a number, or one that was written as text.
+pub(super) fn cpus(node: &Node) -> Result<f64, ReadError> {
+    let parsed = text(node)?.trim().parse::<f64>().ok().filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
+    parsed.ok_or_else(|| misfit(node, "a number of processors from 0 up, such as 0.5"))
+}
+
+fn read_amounts(node: &Node, amounts: &mut Amounts, ignored: &mut Ignored) -> Result<(), ReadError> {
+    amounts.cpu = read(node, "cpus", cpus)?.or(amounts.cpu);
+    amounts.memory = read(node, "memory", bytes)?.or(amounts.memory);
+    note_others(node, &["cpus", "memory", "devices"], "deploy.resources", ignored)
+}
+
+/// Devices that a container needs, such as a GPU. Docker lets containers share them: so they only say which nodes will do.
+fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
+    let capabilities = |device: &Node| read(device, "capabilities", |list| each(list, text));
+    for device in each(node, capabilities)?.into_iter().flatten().flatten() {
+        // Others, such as `utility`, are parts of a driver.
+        if ["gpu", "tpu"].contains(&device.as_str()) {
+            require(spec, Expression { key: device, operator: Operator::Exists, values: Vec::new() });
+        }
+    }
+    Ok(())
+}
+
+/// Only nodes will do of which this holds, too.
+pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
+    let required = &mut spec.affinity.node.required;
+    match required.first_mut() {
+        Some(all) if !all.contains(&expression) => all.push(expression),
+        Some(_) => {}
+        None => required.push(vec![expression]),
+    }
+}
+
+/// Only what is reserved is kept free on a node, and that is no more than what is allowed. A limit of 0 is none.
+pub(super) fn reserve(spec: &mut ServiceSpec) {
+    let (limits, requests) = (&mut spec.limits, &mut spec.requests);
+    for (limit, request) in [(&mut limits.cpu, &mut requests.cpu), (&mut limits.memory, &mut requests.memory)] {
+        *limit = limit.filter(|limit| *limit > 0.0);
+        if let Some(limit) = limit {
+            *request = Some(request.unwrap_or(0.0).min(*limit));
+        }
+    }
+}
+
+/// How Docker replaces containers: one after the other, the old one stopped first.
+pub(super) fn one_by_one() -> UpdateStrategy {
+    UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) }
+}
+
+fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadError> {
+    let at_a_time = read(node, "parallelism", count)?.unwrap_or(1);
+    let portion = if at_a_time == 0 { Portion::Percent(100) } else { Portion::Count(at_a_time) };
+    let start_first = read(node, "order", |it| one_of(it, &[("stop-first", false), ("start-first", true)]))?;
+    note_others(node, &["parallelism", "order"], "deploy.update_config", ignored)?;
+    Ok(match start_first.unwrap_or(false) {
+        true => UpdateStrategy { surge: portion, unavailable: Portion::Count(0) },
+        false => UpdateStrategy { surge: Portion::Count(0), unavailable: portion },
+    })
+}
+
+fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Result<(), ReadError> {
+    let constraints = match field(node, "constraints") {
+        // `disktype: ssd`, as the specification had it, too.
+        Some(map @ Node { value: Value::Map(_), .. }) => {
+            let pairs = labels(map).map_err(|error| error.within("constraints"))?;
+            pairs.into_iter().map(|(key, value)| format!("{key}=={value}")).collect()
+        }
+        _ => read(node, "constraints", |list| each(list, text))?.unwrap_or_default(),
+    };
+    for constraint in constraints {
+        match expression(&constraint) {
+            Some(expression) => require(spec, expression),
+            None => ignored.add(format!("the placement constraint {:?} is not used", short(&constraint))),
+        }
+    }
+    let spread = |node: &Node| read(node, "spread", text);
+    for label in read(node, "preferences", |list| each(list, spread))?.unwrap_or_default().into_iter().flatten() {
+        let unsatisfied = Unsatisfied::ScheduleAnyway;
+        spec.spread.push(Spread { topology: label_of(&label), unsatisfied, ..Spread::default() });
+    }
+    if let Some(most) = read(node, "max_replicas_per_node", count)?.filter(|most| *most > 0) {
+        let min_domains = Some(spec.replicas.div_ceil(most).max(1));
+        spec.spread.push(Spread { max_skew: most, min_domains, ..Spread::default() });
+    }
+    note_others(node, &["constraints", "preferences", "max_replicas_per_node"], "deploy.placement", ignored)
+}
+
+/// Lets no node have more containers than `max_replicas_per_node`. With more places than there are `nodes`, the fewest of
+/// one place counts as 0, and none may have more than that and `max_skew`.
+pub(super) fn bound(spec: &mut ServiceSpec, nodes: u16) {
+    for spread in spec.spread.iter_mut().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule) {
+        spread.min_domains = Some(nodes.saturating_add(1));
+    }
+}
+
+/// A constraint such as `node.labels.zone == a`.
+fn expression(constraint: &str) -> Option<Expression> {
+    let (key, operator, value) = match constraint.split_once("!=") {
+        Some((key, value)) => (key, Operator::NotIn, value),
+        None => {
+            let (key, value) = constraint.split_once('=')?;
+            (key, Operator::In, value.strip_prefix('=').unwrap_or(value))
+        }
+    };
+    let (key, value) = (label_of(key.trim()), value.trim());
+    let value = match value {
+        "x86_64" if key == ARCH => "amd64",
+        "aarch64" if key == ARCH => "arm64",
+        value => value,
+    };
+    (!key.is_empty()).then(|| Expression { key, operator, values: vec![value.to_owned()] })
+}
+
+const OS: &str = "kubernetes.io/os";
+const ARCH: &str = "kubernetes.io/arch";
+
+/// The label that a node has for what Docker calls `key`.
+fn label_of(key: &str) -> String {
+    let label = match key {
+        "node.hostname" => HOSTNAME,
+        "node.platform.os" => OS,
+        "node.platform.arch" => ARCH,
+        key => key.strip_prefix("node.labels.").unwrap_or(key),
+    };
+    label.to_owned()
+}

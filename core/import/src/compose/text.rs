@@ -1,0 +1,91 @@
+//! Durations, numbers and booleans. Each may be a string, as it may come from a variable.
+
+use crate::tree::{self, misfit};
+use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::yaml::{Node, ReadError, Value};
+
+/// A whole number from 0 to `most`.
+pub(super) fn whole(node: &Node, most: u32) -> Result<u32, ReadError> {
+    let Value::Text(word) = &node.value else { return tree::whole(node, most) };
+    let parsed = word.trim().parse().ok().filter(|number| *number <= most);
+    parsed.ok_or_else(|| misfit(node, &format!("a whole number from 0 to {most}")))
+}
+
+/// Yes or no.
+pub(super) fn flag(node: &Node) -> Result<bool, ReadError> {
+    let Value::Text(word) = &node.value else { return tree::flag(node) };
+    match word.trim().to_ascii_lowercase().as_str() {
+        "true" | "yes" | "on" | "y" | "1" => Ok(true),
+        "false" | "no" | "off" | "n" | "0" => Ok(false),
+        _ => Err(misfit(node, "true or false")),
+    }
+}
+
+/// A length of time such as `1m30s`, `500ms` or `2h5m`.
+pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
+    let wrong = || misfit(node, "a length of time such as 1m30s or 500ms");
+    let text = match &node.value {
+        Value::Text(text) => text.trim(),
+        Value::Unsigned(0) => "0",
+        _ => return Err(wrong()),
+    };
+    let (mut rest, mut sum) = (text, 0.0);
+    if rest == "0" {
+        return Ok(Duration::ZERO);
+    }
+    if rest.is_empty() {
+        return Err(wrong());
+    }
+    while !rest.is_empty() {
+        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or_else(wrong)?;
+        let number: f64 = rest[..digits].parse().map_err(|_| wrong())?;
+        rest = &rest[digits..];
+        let units = [
+            ("ns", 1e-9),
+            ("us", 1e-6),
+            ("µs", 1e-6),
+            ("ms", 1e-3),
+            ("s", 1.0),
+            ("m", 60.0),
+            ("h", 3_600.0),
+            ("d", 86_400.0),
+            ("w", 604_800.0),
+        ];
+        let (unit, seconds) = units.into_iter().find(|(unit, _)| rest.starts_with(unit)).ok_or_else(wrong)?;
+        rest = &rest[unit.len()..];
+        sum += number * seconds;
+    }
+    Duration::from_secs_f64(sum).filter(|time| time.0 <= LONGEST).ok_or_else(wrong)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_base::yaml::parse;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn lengths_of_time_are_sums() {
+        let read = |text: &str| duration(&parse(text).expect("it is YAML")).map(|time| time.0).ok();
+        assert_eq!(read("1m30s"), Some(90_000_000));
+        assert_eq!(read("1h5m30s20ms"), Some(3_930_020_000));
+        assert_eq!(read("1.5s"), Some(1_500_000));
+        assert_eq!(read("40us"), Some(40));
+        assert_eq!(read("0"), Some(0));
+        assert_eq!(read("\"0\""), Some(0));
+        for wrong in ["10", "\"10\"", "1 minute", "-1s", "\"\"", "[]", "1mm", "99999999999h"] {
+            assert_eq!(read(wrong), None, "{wrong}");
+        }
+    }
+
+    #[test]
+    fn texts_are_numbers_and_truth_values_too() {
+        let node = |text: &'static str| parse(text).expect("it is YAML");
+        assert_eq!(["5", "\"5\"", "' 5 '", "5.0"].map(|text| whole(&node(text), 9).ok()), [Some(5); 4]);
+        assert_eq!(["10", "\"10\"", "\"-1\"", "five", "[]"].map(|text| whole(&node(text), 9).ok()), [None; 5]);
+        assert_eq!(["true", "\"true\"", "yes", "\"1\""].map(|text| flag(&node(text)).ok()), [Some(true); 4]);
+        assert_eq!(["false", "\"False\"", "no"].map(|text| flag(&node(text)).ok()), [Some(false); 3]);
+        assert_eq!(["maybe", "[]", "2"].map(|text| flag(&node(text)).ok()), [None; 3]);
+    }
+}

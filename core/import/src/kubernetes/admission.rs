@@ -1,0 +1,197 @@
+//! Admission: from a pod as it is written to the pod that the scheduler sees, or to the reason why it is not created.
+//!
+//! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps what it was given. A class is
+//! known to be missing only when the files have others of its kind. Quotas come last, and are in [`super::quota`].
+
+use super::limits::{self, Limit};
+use super::object::Object;
+use super::placement::tolerations;
+use super::priority;
+use super::quota::Charge;
+use super::spec::{PodSpec, pin};
+use super::value::{quantities, word};
+use crate::tree::{labels, read};
+use switchyard_algorithms::kube::PodTemplate;
+use switchyard_base::yaml::ReadError;
+
+pub(super) const PRIORITY_CLASS: &str = "PriorityClass";
+const RUNTIME_CLASS: &str = "RuntimeClass";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stage {
+    /// The pod is in the cluster.
+    Existing,
+    /// It is about to be created.
+    New,
+}
+
+/// A pod after admission.
+#[derive(Clone, Debug, Default)]
+pub struct Admitted {
+    pub template: PodTemplate,
+    pub charge: Charge,
+    /// The classes that it names and of whose kind the files have none, each by kind and name.
+    pub unknown: Vec<(&'static str, String)>,
+    /// Why such a pod is not created. It does not remove one that exists.
+    pub denial: Option<Denial>,
+}
+
+/// The reason why the API server refuses a pod. `who` is a container's name, or `Pod`.
+#[derive(Clone, Debug)]
+pub enum Denial {
+    NoSuchClass {
+        kind: &'static str,
+        name: String,
+    },
+    /// `what` is the bound with its resource; for a ratio, the resource alone.
+    Range {
+        range: String,
+        who: String,
+        bound: Bound,
+        what: String,
+    },
+    AboveLimit {
+        who: String,
+        request: String,
+        limit: String,
+    },
+}
+
+/// A bound of a LimitRange.
+#[derive(Clone, Copy, Debug)]
+pub enum Bound {
+    Min,
+    Max,
+    Ratio,
+}
+
+/// A PriorityClass or a RuntimeClass, with what it puts into a pod.
+#[derive(Clone, Debug)]
+struct Class {
+    /// The global default has the empty name.
+    name: String,
+    gives: PodTemplate,
+}
+
+/// The objects by which the API server changes or refuses pods.
+#[derive(Clone, Debug, Default)]
+pub struct Admission {
+    /// True when the files are not a whole cluster, so that no class is known to be missing.
+    pub(super) is_partial: bool,
+    priorities: Vec<Class>,
+    runtimes: Vec<Class>,
+    /// Runtime classes that are known only by the overhead of their pods.
+    seen_runtimes: Vec<Class>,
+    limits: Vec<Limit>,
+}
+
+impl Admission {
+    /// Takes note of a class or a limit range. False for other kinds.
+    pub fn take(&mut self, object: &Object) -> Result<bool, ReadError> {
+        let (node, mut gives) = (object.node, PodTemplate::default());
+        match object.kind.as_str() {
+            PRIORITY_CLASS => {
+                gives.never_preempts = word(node, &["preemptionPolicy"]) == Some("Never");
+                gives.priority = read(node, "value", priority)?.unwrap_or(0);
+                if word(node, &["globalDefault"]) == Some("true") {
+                    self.priorities.push(Class { name: String::new(), gives: gives.clone() });
+                }
+                self.priorities.push(Class { name: object.name()?, gives });
+            }
+            RUNTIME_CLASS => {
+                gives.overhead = read(node, "overhead", |it| quantities(it, "podFixed"))?.unwrap_or_default();
+                read(node, "scheduling", |scheduling| {
+                    gives.node_selector = read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
+                    tolerations(scheduling).map(|all| gives.tolerations = all)
+                })?;
+                self.runtimes.push(Class { name: object.name()?, gives });
+            }
+            "LimitRange" => self.limits.extend(Limit::all(object)?),
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    pub fn admit(&mut self, spec: &PodSpec, stage: Stage) -> Admitted {
+        let mut pod = Admitted { template: spec.template.clone(), ..Admitted::default() };
+        let denials = [
+            self.apply_priority(spec, stage, &mut pod),
+            self.apply_runtime(spec, stage, &mut pod),
+            self.apply_limits(spec, stage, &mut pod),
+        ];
+        pod.denial = denials.into_iter().flatten().next();
+        if let Some(name) = spec.node_name.as_ref().filter(|_| stage == Stage::New) {
+            pin(&mut pod.template, name);
+        }
+        pod
+    }
+
+    fn apply_priority(&self, spec: &PodSpec, stage: Stage, pod: &mut Admitted) -> Option<Denial> {
+        let name = spec.priority_class.as_str();
+        let class = match name {
+            "system-cluster-critical" => Some((2_000_000_000, false)),
+            "system-node-critical" => Some((2_000_001_000, false)),
+            _ => find(&self.priorities, name).map(|class| (class.priority, class.never_preempts)),
+        };
+        let (priority, never_preempts) = class.unwrap_or_default();
+        let is_anew = stage == Stage::New && spec.was_admitted && class.is_some();
+        pod.template.priority = spec.priority.filter(|_| !is_anew).unwrap_or(priority);
+        pod.template.never_preempts = spec.never_preempts.filter(|_| !is_anew).unwrap_or(never_preempts);
+        if class.is_some() || name.is_empty() {
+            return None;
+        }
+        if self.has_all(&self.priorities) {
+            return Some(Denial::NoSuchClass { kind: PRIORITY_CLASS, name: name.to_owned() });
+        }
+        pod.unknown.extend(spec.priority.is_none().then(|| (PRIORITY_CLASS, name.to_owned())));
+        None
+    }
+
+    fn apply_runtime(&mut self, spec: &PodSpec, stage: Stage, pod: &mut Admitted) -> Option<Denial> {
+        let name = &spec.runtime_class;
+        let seen = find(&self.seen_runtimes, name);
+        match find(&self.runtimes, name) {
+            _ if name.is_empty() => {}
+            _ if spec.was_admitted && stage == Stage::Existing => {
+                let gives = PodTemplate { overhead: spec.template.overhead.clone(), ..PodTemplate::default() };
+                self.seen_runtimes.extend(seen.is_none().then(|| Class { name: name.clone(), gives }));
+            }
+            Some(class) => {
+                pod.template.overhead.clone_from(&class.overhead);
+                pod.template.node_selector.extend(class.node_selector.clone());
+                let more = class.tolerations.iter().filter(|it| !spec.template.tolerations.contains(it));
+                pod.template.tolerations.extend(more.cloned());
+            }
+            None if self.has_all(&self.runtimes) => {
+                return Some(Denial::NoSuchClass { kind: RUNTIME_CLASS, name: name.clone() });
+            }
+            None if spec.was_admitted => {}
+            None => {
+                pod.template.overhead.extend(seen.map(|class| class.overhead.clone()).unwrap_or_default());
+                pod.unknown.push((RUNTIME_CLASS, name.clone()));
+            }
+        }
+        None
+    }
+
+    fn apply_limits(&self, spec: &PodSpec, stage: Stage, pod: &mut Admitted) -> Option<Denial> {
+        let mut amounts = spec.amounts.clone();
+        let limits = || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);
+        // A pod of a cluster has been admitted, perhaps before there was a limit range.
+        if stage == Stage::New || !spec.was_admitted {
+            limits().for_each(|limit| limit.give_defaults(&mut amounts));
+        }
+        let total = amounts.fill(&mut pod.template);
+        let denial = limits().find_map(|limit| limit.denial(&amounts, &total));
+        pod.charge = Charge::new(spec, &pod.template, &amounts, total);
+        denial.or_else(|| limits::above_limit(&amounts))
+    }
+
+    fn has_all(&self, classes: &[Class]) -> bool {
+        !self.is_partial && !classes.is_empty()
+    }
+}
+
+fn find<'a>(classes: &'a [Class], name: &str) -> Option<&'a PodTemplate> {
+    classes.iter().rfind(|class| class.name == name).map(|class| &class.gives)
+}

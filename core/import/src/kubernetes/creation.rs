@@ -1,0 +1,141 @@
+//! Which pods are created. A scenario has no admission, so a service gets only the replicas that admission lets in.
+//!
+//! Existing pods count first, then the workloads in the order of the file. A job gives its share of a quota back when it ends.
+
+use super::admission::{Admitted, Bound, Denial, PRIORITY_CLASS};
+use super::constraints::{keep_apart, match_nothing};
+use super::pod::{Made, set_demand};
+use super::quota::{self, Charge, Quota};
+use super::resource::amount;
+use super::{Context, Placed};
+use crate::assumed;
+use switchyard_algorithms::kube::{Effect, Node, PodTemplate, Taint};
+use switchyard_base::hint::short;
+use switchyard_scenario::{ServiceKind, ServiceSpec};
+
+pub fn create(services: &mut [Placed], quotas: &mut [Quota], cx: &mut Context) {
+    let existing = services.iter().flat_map(|placed| &placed.made.existing);
+    quota::count(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
+    if !quotas.is_empty() {
+        cx.ignored.add("quotas limit the pods at the start of a run, and not later scaling or updates");
+    }
+    for Placed { made, .. } in services {
+        note_unknown_classes(made, cx);
+        if made.next.denial.is_some() || !quotas.is_empty() {
+            admit(made, quotas, cx);
+        }
+    }
+}
+
+/// The containers of a service are alike, so replicas without a node that differ from those with one become a second service.
+pub fn split(made: &mut Made, cx: &mut Context) -> Option<ServiceSpec> {
+    let Made { service, next, existing, is_held, .. } = made;
+    let placed = service.placed_on.len() as u16;
+    if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_held {
+        return None;
+    }
+    let mut rest = ServiceSpec { replicas: service.replicas - placed, placed_on: Vec::new(), ..service.clone() };
+    set_demand(&mut rest, existing.get(usize::from(placed > 0)).map_or(next, |(pending, _)| pending));
+    if *is_held {
+        cx.ignored.add(format!("pods of {} wait for a scheduling gate or a volume: no node matches them", rest.name));
+        rest.affinity.node.required = vec![match_nothing()];
+    } else if rest.requests != service.requests && service.kind == ServiceKind::Service {
+        cx.ignored.add(format!("the new pods of {} ask for other amounts: they are a service of their own", rest.name));
+    } else {
+        return None;
+    }
+    if placed == 0 {
+        *service = rest;
+        return None;
+    }
+    service.replicas = placed;
+    Some(rest)
+}
+
+fn admit(made: &mut Made, quotas: &mut [Quota], cx: &mut Context) {
+    let Made { service, next: Admitted { template, charge, denial, .. }, existing, .. } = made;
+    let is_job = service.kind == ServiceKind::Job;
+    let wanted = match service.kind {
+        ServiceKind::Daemon if cx.nodes.is_empty() => assumed::NODES.into(),
+        ServiceKind::Daemon => cx.nodes.values().filter(|node| gets_daemon(node, template)).count(),
+        _ if is_job && denial.is_none() => service.replicas.min(service.parallelism.unwrap_or(u16::MAX)).into(),
+        _ => service.replicas.into(),
+    };
+    let existing: usize = existing.iter().map(|(_, count)| count).sum();
+    let missing = wanted.saturating_sub(existing) as i64;
+    let tightest = quota::tightest(quotas, charge).filter(|(_, room)| *room < missing);
+    let (room, cause) = match (&*denial, tightest) {
+        (Some(denial), _) if missing > 0 => (0, Some(denial_text(denial))),
+        (_, Some((quota, room))) => (room, Some(quota_text(quota, charge))),
+        _ => (missing, None),
+    };
+    if !is_job {
+        quota::charge(quotas, charge, room);
+    }
+    let Some(cause) = cause else { return };
+    let (name, created) = (&service.name, u16::try_from(existing + room as usize).unwrap_or(u16::MAX));
+    if is_job && created > 0 && denial.is_none() {
+        cx.ignored.add(format!("the parallelism of {name} is {created}, not {wanted}: {cause}"));
+        service.parallelism = Some(created);
+        return;
+    }
+    cx.ignored.add(match created {
+        0 => format!("no pod of {name} is created: {cause}"),
+        _ => format!("{name} gets only {created} of its {wanted} pods: {cause}"),
+    });
+    service.replicas = created;
+    // A daemon has a container on every node that takes it, and no number of replicas.
+    if service.kind == ServiceKind::Daemon {
+        service.kind = ServiceKind::Service;
+        keep_apart(service);
+    }
+}
+
+/// The DaemonSet controller tolerates the conditions of nodes by itself.
+fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
+    let is_tolerated = |taint: &Taint| {
+        taint.effect == Effect::PreferNoSchedule
+            || taint.key.starts_with("node.kubernetes.io/")
+            || pod.tolerations.iter().any(|toleration| toleration.tolerates(taint))
+    };
+    pod.node_selector.iter().all(|(key, value)| node.labels.get(key) == Some(value))
+        && pod.node_affinity.required.as_ref().is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
+        && node.taints.iter().all(is_tolerated)
+}
+
+/// Existing pods show what their classes gave them.
+fn note_unknown_classes(Made { service, next, existing, .. }: &Made, cx: &mut Context) {
+    for (kind, class) in &next.unknown {
+        let (class, name) = (short(class), &service.name);
+        if *kind == PRIORITY_CLASS && service.priority == 0 {
+            cx.ignored.add(format!("the priority class {class} is not in the file: {name} has priority 0"));
+        } else if *kind != PRIORITY_CLASS && existing.is_empty() {
+            cx.ignored.add(format!("the runtime class {class} is not in the file: {name} may lack its overhead"));
+        }
+    }
+}
+
+fn denial_text(denial: &Denial) -> String {
+    match denial {
+        Denial::NoSuchClass { kind, name } => format!("the {kind} {name} is not among those of the cluster"),
+        Denial::AboveLimit { who, request, limit } => format!("{who} asks for {request}, and its limit is {limit}"),
+        Denial::Range { range, who, bound, what } => match bound {
+            Bound::Min => format!("the LimitRange {range} requires {who} to request at least {what}"),
+            Bound::Max => format!("the LimitRange {range} requires {who} to have a limit of at most {what}"),
+            Bound::Ratio => {
+                format!("the LimitRange {range} requires {who} to have a {what} limit nearer to its request")
+            }
+        },
+    }
+}
+
+fn quota_text(quota: &Quota, pod: &Charge) -> String {
+    let Quota { name, resource, .. } = quota;
+    let [hard, used, asked] = [quota.hard, quota.used, quota.counted(pod)].map(|it| amount(resource, it));
+    match quota.unstated(pod) {
+        Some(_) => format!("the ResourceQuota {name} requires every container to state {resource}"),
+        None => {
+            format!("the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each pod needs {asked}")
+        }
+    }
+}

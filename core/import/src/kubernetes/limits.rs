@@ -1,0 +1,95 @@
+//! Limit ranges, as the admission plugin LimitRanger applies them to a new pod: defaults first, then bounds.
+
+use super::admission::{Bound, Denial};
+use super::amounts::{Amounts, merge};
+use super::object::Object;
+use super::objects;
+use super::resource::{amount, named};
+use super::value::{quantities, word};
+use crate::quantity::quantity;
+use crate::tree::{entries, need, read};
+use switchyard_algorithms::kube::{Container, Quantities};
+use switchyard_base::yaml::{Node, Pair, ReadError};
+
+/// One entry of a LimitRange.
+#[derive(Clone, Debug)]
+pub struct Limit {
+    pub namespace: String,
+    name: String,
+    /// `Container`, `Pod` or `PersistentVolumeClaim`.
+    kind: String,
+    defaults: Container,
+    min: Quantities,
+    max: Quantities,
+    /// By what a limit may exceed its request.
+    ratios: Vec<(String, f64)>,
+}
+
+impl Limit {
+    /// With the API server's defaults: the limit is `default`, else `max`; the request `defaultRequest`, else the limit,
+    /// else `min`.
+    pub fn all(object: &Object) -> Result<Vec<Self>, ReadError> {
+        let (namespace, name) = (object.namespace()?, object.name()?);
+        let ratio = |pair: &Pair| Ok((pair.key.to_string(), quantity(&pair.node)?));
+        let one = |node: &Node| {
+            let (min, max) = (quantities(node, "min")?, quantities(node, "max")?);
+            let mut defaults = Container { requests: min.clone(), limits: max.clone(), ..Container::default() };
+            defaults.limits.extend(quantities(node, "default")?);
+            defaults.requests.extend(defaults.limits.clone());
+            defaults.requests.extend(quantities(node, "defaultRequest")?);
+            let ratios = read(node, "maxLimitRequestRatio", |map| entries(map)?.iter().map(ratio).collect())?;
+            let kind = word(node, &["type"]).unwrap_or("Container").to_owned();
+            let (namespace, name) = (namespace.clone(), name.clone());
+            Ok(Self { namespace, name, kind, defaults, min, max, ratios: ratios.unwrap_or_default() })
+        };
+        need(object.node, "spec", |spec| objects(spec, "limits", one))
+    }
+
+    pub fn give_defaults(&self, amounts: &mut Amounts) {
+        if self.kind == "Container" {
+            amounts.parts.iter_mut().for_each(|part| merge(&mut part.amounts, &self.defaults, |own, _| own));
+        }
+    }
+
+    /// Why it refuses a pod of these containers, which have `total` together.
+    pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
+        match self.kind.as_str() {
+            "Container" => amounts.parts.iter().find_map(|part| self.breach(called(&part.name), &part.amounts)),
+            "Pod" => self.breach("Pod", total),
+            _ => None,
+        }
+    }
+
+    fn breach(&self, who: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
+        let denial = |bound, what| Denial::Range { range: self.name.clone(), who: who.to_owned(), bound, what };
+        let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|own| own < min);
+        let is_above = |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
+        let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
+        let is_apart = |(name, ratio): &&(String, f64)| match (requests.get(name), limits.get(name)) {
+            (Some(request @ 1..), Some(limit @ 1..)) => *limit as f64 / *request as f64 > *ratio,
+            _ => true,
+        };
+        if let Some((name, min)) = self.min.iter().find(is_below) {
+            return Some(denial(Bound::Min, named(name, *min)));
+        }
+        if let Some((name, max)) = self.max.iter().find(|it| is_above(it) || is_unlimited(it)) {
+            return Some(denial(Bound::Max, named(name, *max)));
+        }
+        self.ratios.iter().find(is_apart).map(|(name, _)| denial(Bound::Ratio, name.clone()))
+    }
+}
+
+/// A default limit may be below a stated request, and then the pod is invalid.
+pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
+    amounts.parts.iter().find_map(|part| {
+        let Container { requests, limits, .. } = &part.amounts;
+        let (name, limit) = limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
+        let (request, limit) = (named(name, requests[name]), amount(name, *limit));
+        Some(Denial::AboveLimit { who: called(&part.name).to_owned(), request, limit })
+    })
+}
+
+/// Files that were written by hand may leave containers without names.
+fn called(container: &str) -> &str {
+    if container.is_empty() { "Container" } else { container }
+}

@@ -1,0 +1,70 @@
+//! Nodes: their capacity, labels and taints.
+
+use super::constraints::scenario_taint;
+use super::object::Object;
+use super::placement::taint;
+use super::pod::scenario_amounts;
+use super::spec::{NOT_READY, UNREACHABLE};
+use super::value::{at, condition, holds, own_labels, quantities};
+use super::{Context, ENTRIES, PODS, objects};
+use crate::assumed;
+use crate::tree::{field, flag, read, text};
+use switchyard_algorithms::kube::{Effect, HOSTNAME, Node, Taint};
+use switchyard_base::yaml::ReadError;
+use switchyard_scenario::NodeSpec;
+
+/// The taint of a node that takes no pods.
+pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
+
+/// A node without its images.
+pub fn read_node(object: &Object) -> Result<Node, ReadError> {
+    let mut node = Node { name: object.name()?, labels: own_labels(object.node)?, ..Node::default() };
+    node.labels.entry(HOSTNAME.to_owned()).or_insert_with(|| node.name.clone());
+    let allocatable = read(object.node, "status", |status| {
+        quantities(status, if field(status, "allocatable").is_some() { "allocatable" } else { "capacity" })
+    })?;
+    node.allocatable = allocatable.unwrap_or_default();
+    node.pods_max = Some(node.allocatable.remove("pods").map_or(PODS, |pods| u32::try_from(pods).unwrap_or(u32::MAX)));
+    read(object.node, "spec", |spec| {
+        node.taints = objects(spec, "taints", taint)?;
+        read(spec, "unschedulable", flag).map(|flag| node.unschedulable = flag == Some(true))
+    })?;
+    // The taints follow a cordon and a condition within seconds.
+    let is_down = !condition(object.node, "Ready").is_none_or(holds);
+    for (keys, applies) in [(&[UNSCHEDULABLE][..], node.unschedulable), (&[NOT_READY, UNREACHABLE], is_down)] {
+        if applies && !node.taints.iter().any(|taint| keys.contains(&taint.key.as_str())) {
+            node.taints.push(Taint { key: keys[0].to_owned(), value: String::new(), effect: Effect::NoSchedule });
+        }
+    }
+    Ok(node)
+}
+
+/// The same for a scenario. The context keeps the node, since pods refer to its name and its taints.
+pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
+    let mut node = read_node(object)?;
+    assumed::label_as_kubelet(&mut node.labels);
+    let amounts = scenario_amounts(&mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)));
+    let images = read(object.node, "status", |status| objects(status, "images", |it| objects(it, "names", text)))?;
+    let (name, mut labels) = (node.name.clone(), node.labels.clone());
+    if at(object.node, &["metadata", "labels", HOSTNAME]).is_none() {
+        // A run gives each node this label by itself.
+        labels.remove(HOSTNAME);
+    }
+    if ["allocatable", "capacity"].iter().all(|key| at(object.node, &["status", key]).is_none()) {
+        cx.ignored.add(format!("the node {name} states no capacity: 4 processors and 16 GiB are assumed"));
+    }
+    let spec = NodeSpec {
+        name: Some(name.clone()),
+        labels,
+        cpu: amounts.cpu.unwrap_or(assumed::HOST[0]),
+        memory: amounts.memory.unwrap_or(assumed::HOST[1]),
+        disk: amounts.disk.unwrap_or(assumed::HOST[2]),
+        extended: amounts.extended,
+        containers: node.pods_max,
+        taints: node.taints.iter().map(scenario_taint).collect(),
+        images: images.into_iter().flatten().flatten().take(ENTRIES).collect(),
+        ..NodeSpec::default()
+    };
+    cx.nodes.insert(name, node);
+    Ok(spec)
+}

@@ -1,0 +1,41 @@
+//! Templates of OpenShift: their parameters are filled in with the values that they have by default.
+
+use crate::tree::{each, field, need, read, text};
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use switchyard_base::yaml::{Node, ReadError, Value};
+
+/// Fills in what objects of the kind Template name as `${NAME}` or `${{NAME}}`.
+pub fn fill(document: &mut Node) -> Result<(), ReadError> {
+    let is_template =
+        matches!(document.get("kind").map(|kind| &kind.value), Some(Value::Text(kind)) if kind == "Template");
+    let Some(parameters) = field(document, "parameters").filter(|_| is_template) else { return Ok(()) };
+    let parameter = |node: &Node| {
+        let value = read(node, "value", text)?;
+        // What would be drawn at random is as good by its name.
+        let name = need(node, "name", text)?;
+        Ok((name.clone(), value.unwrap_or_else(|| name.to_lowercase())))
+    };
+    let values: BTreeMap<String, String> =
+        each(parameters, parameter).map_err(|error| error.within("parameters"))?.into_iter().collect();
+    fill_in(document, &values);
+    Ok(())
+}
+
+fn fill_in(node: &mut Node, values: &BTreeMap<String, String>) {
+    match &mut node.value {
+        Value::List(items) => items.iter_mut().for_each(|item| fill_in(item, values)),
+        Value::Map(pairs) => pairs.iter_mut().for_each(|pair| fill_in(&mut pair.node, values)),
+        Value::Text(text) if text.contains("${") => {
+            let mut filled = text.to_string();
+            for (name, value) in values {
+                filled = filled.replace(&format!("${{{{{name}}}}}"), value).replace(&format!("${{{name}}}"), value);
+            }
+            node.value = match filled.parse() {
+                Ok(number) => Value::Unsigned(number),
+                Err(_) => Value::Text(Cow::Owned(filled)),
+            };
+        }
+        _ => {}
+    }
+}

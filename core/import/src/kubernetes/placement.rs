@@ -1,0 +1,138 @@
+//! Scheduling constraints in the scheduler's own types: selectors, affinities, tolerations, topology spread.
+
+use super::objects;
+use super::value::{invalid, list, word};
+use crate::tree::{labels, need, one_of, read, text, whole};
+use switchyard_algorithms::kube::{
+    Effect, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector, SpreadConstraint, Taint,
+    Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
+};
+use switchyard_base::yaml::{Node, ReadError};
+
+pub const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+pub const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+
+/// A template with the constraints of a pod's `spec`.
+pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
+    let mut pod = PodTemplate {
+        node_selector: read(spec, "nodeSelector", labels)?.unwrap_or_default(),
+        tolerations: tolerations(spec)?,
+        spread: objects(spec, "topologySpreadConstraints", spread)?,
+        ..PodTemplate::default()
+    };
+    read(spec, "affinity", |affinity| {
+        let terms = |it: &Node| Ok((objects(it, REQUIRED, pod_term)?, preferred(it, "podAffinityTerm", pod_term)?));
+        (pod.affinity, pod.preferred_affinity) = read(affinity, "podAffinity", terms)?.unwrap_or_default();
+        (pod.anti_affinity, pod.preferred_anti_affinity) =
+            read(affinity, "podAntiAffinity", terms)?.unwrap_or_default();
+        read(affinity, "nodeAffinity", |nodes| {
+            pod.node_affinity.required = read(nodes, REQUIRED, node_terms)?;
+            pod.node_affinity.preferred = preferred(nodes, "preference", node_term)?;
+            Ok(())
+        })
+    })?;
+    Ok(pod)
+}
+
+pub fn selector(node: &Node) -> Result<Selector, ReadError> {
+    selector_without(node, &|_| false)
+}
+
+/// The API server merges a pod's own values of `matchLabelKeys` into its selectors. They are left out here, as the keys say the
+/// same, and say it of the next revision too.
+fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
+    let is_merged = |it: &Node| list(term, &["matchLabelKeys"]).iter().any(|key| word(key, &[]) == word(it, &["key"]));
+    read(term, "labelSelector", |node| selector_without(node, &is_merged))
+}
+
+fn selector_without(node: &Node, is_dropped: &dyn Fn(&Node) -> bool) -> Result<Selector, ReadError> {
+    let exact = read(node, "matchLabels", labels)?.unwrap_or_default();
+    let exact = exact.into_iter().map(|(key, value)| Requirement::equals(key, value));
+    let others = objects(node, "matchExpressions", |it| Ok(Some(requirement(it)?).filter(|_| !is_dropped(it))))?;
+    Ok(exact.chain(others.into_iter().flatten()).collect())
+}
+
+fn requirement(node: &Node) -> Result<Requirement, ReadError> {
+    let operator = need(node, "operator", |it| one_of(it, &Operator::ALL))?;
+    let values = objects(node, "values", text)?;
+    let fault = |message: &str| Err(ReadError::at(node.mark, message).within("values"));
+    match operator {
+        Operator::In | Operator::NotIn if values.is_empty() => fault("expected at least one value"),
+        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => fault("expected no values"),
+        Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
+            fault("expected one whole number, in quotes")
+        }
+        _ => Requirement::new(need(node, "key", text)?, operator, values).map_err(|it| invalid(it).or_at(node.mark)),
+    }
+}
+
+pub fn node_terms(node: &Node) -> Result<Vec<NodeTerm>, ReadError> {
+    objects(node, "nodeSelectorTerms", node_term)
+}
+
+fn node_term(node: &Node) -> Result<NodeTerm, ReadError> {
+    Ok(NodeTerm { labels: selector(node)?, fields: objects(node, "matchFields", requirement)?.into_iter().collect() })
+}
+
+fn pod_term(node: &Node) -> Result<PodTerm, ReadError> {
+    Ok(PodTerm {
+        selector: pod_selector(node)?,
+        topology_key: need(node, "topologyKey", text)?,
+        namespaces: objects(node, "namespaces", text)?,
+        namespace_selector: read(node, "namespaceSelector", selector)?,
+        match_label_keys: objects(node, "matchLabelKeys", text)?,
+        mismatch_label_keys: objects(node, "mismatchLabelKeys", text)?,
+    })
+}
+
+fn preferred<T>(
+    node: &Node,
+    key: &str,
+    term: fn(&Node) -> Result<T, ReadError>,
+) -> Result<Vec<Weighted<T>>, ReadError> {
+    objects(node, PREFERRED, |it| {
+        Ok(Weighted { weight: need(it, "weight", |it| whole(it, 100))? as i32, term: need(it, key, term)? })
+    })
+}
+
+fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
+    let whens =
+        [("DoNotSchedule", WhenUnsatisfiable::DoNotSchedule), ("ScheduleAnyway", WhenUnsatisfiable::ScheduleAnyway)];
+    let policy =
+        |key| read(node, key, |it| one_of(it, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)]));
+    Ok(SpreadConstraint {
+        max_skew: need(node, "maxSkew", |it| whole(it, u32::MAX))?,
+        topology_key: need(node, "topologyKey", text)?,
+        when_unsatisfiable: read(node, "whenUnsatisfiable", |it| one_of(it, &whens))?.unwrap_or_default(),
+        selector: pod_selector(node)?,
+        min_domains: read(node, "minDomains", |it| whole(it, u32::MAX))?,
+        node_affinity_policy: policy("nodeAffinityPolicy")?.unwrap_or(NodePolicy::Honor),
+        node_taints_policy: policy("nodeTaintsPolicy")?.unwrap_or(NodePolicy::Ignore),
+        match_label_keys: objects(node, "matchLabelKeys", text)?,
+        optional: false,
+    })
+}
+
+pub(super) fn tolerations(node: &Node) -> Result<Vec<Toleration>, ReadError> {
+    objects(node, "tolerations", toleration)
+}
+
+fn toleration(node: &Node) -> Result<Toleration, ReadError> {
+    use TolerationOperator::{Equal, Exists, Gt, Lt};
+    let operators = [("Equal", Equal), ("Exists", Exists), ("Lt", Lt), ("Gt", Gt), ("", Equal)];
+    let effect = |it: &Node| one_of(it, &Effect::ALL);
+    Ok(Toleration {
+        key: read(node, "key", text)?.unwrap_or_default(),
+        operator: read(node, "operator", |it| one_of(it, &operators))?.unwrap_or_default(),
+        value: read(node, "value", text)?.unwrap_or_default(),
+        effect: if word(node, &["effect"]) == Some("") { None } else { read(node, "effect", effect)? },
+    })
+}
+
+pub(super) fn taint(node: &Node) -> Result<Taint, ReadError> {
+    Ok(Taint {
+        key: need(node, "key", text)?,
+        value: read(node, "value", text)?.unwrap_or_default(),
+        effect: need(node, "effect", |it| one_of(it, &Effect::ALL))?,
+    })
+}

@@ -1,0 +1,36 @@
+//! Probes of a pod's containers. A service has one container, so it gets one probe of each kind.
+
+use super::objects;
+use crate::tree::{read, whole};
+use switchyard_base::clock::Duration;
+use switchyard_base::yaml::{Node, ReadError};
+use switchyard_scenario::Health;
+
+/// The probes under `key` in the containers of a pod's `spec`.
+pub fn probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
+    Ok(objects(spec, "containers", |container| read(container, key, probe))?.into_iter().flatten().collect())
+}
+
+/// The probe that passes last: a pod is ready when all its containers are.
+pub fn slowest(probes: Vec<Health>) -> Option<Health> {
+    let time = |check: &Health| check.delay.unwrap_or_default().0 + check.interval.0 * u64::from(check.successes - 1);
+    probes.into_iter().max_by_key(time)
+}
+
+/// The first check is made after the initial delay, or at once.
+fn probe(probe: &Node) -> Result<Health, ReadError> {
+    let number = |key: &str, default: u32| {
+        Ok::<_, ReadError>(
+            read(probe, key, |it| whole(it, 1_000_000_000))?.filter(|number| *number > 0).unwrap_or(default),
+        )
+    };
+    let seconds = |key: &str, default: u32| Ok::<_, ReadError>(Duration::from_secs(number(key, default)?.into()));
+    Ok(Health {
+        interval: seconds("periodSeconds", 10)?,
+        timeout: seconds("timeoutSeconds", 1)?,
+        retries: number("failureThreshold", 3)?.min(1_000_000),
+        successes: number("successThreshold", 1)?.min(1_000_000),
+        delay: Some(seconds("initialDelaySeconds", 0)?),
+        ..Health::default()
+    })
+}

@@ -1,0 +1,210 @@
+//! Objects that apply to workloads: PodDisruptionBudgets, ResourceQuotas and autoscalers.
+
+use super::constraints::expressions;
+use super::object::{Key, Object};
+use super::placement::selector;
+use super::pod::Made;
+use super::quota::{self, Quota};
+use super::{Context, Placed, creation};
+use crate::tree::{Ignored, field, misfit, need, note_others, read, text, whole};
+use switchyard_base::hint::short;
+use switchyard_base::yaml::{Node, ReadError, Value};
+use switchyard_scenario::{Budget, CONTAINERS, Match, Portion};
+
+/// The places of a `behavior`: in `autoscaling/v2`, in `autoscaling/v1` and in a ScaledObject.
+const BEHAVIORS: [&[&str]; 3] = [
+    &["spec", "behavior"],
+    &["metadata", "annotations", "autoscaling.alpha.kubernetes.io/behavior"],
+    &["spec", "advanced", "horizontalPodAutoscalerConfig", "behavior"],
+];
+
+/// The objects of a file that apply to its workloads.
+#[derive(Default)]
+pub struct Rules {
+    budgets: Vec<DisruptionBudget>,
+    quotas: Vec<Quota>,
+    scalers: Vec<Scaler>,
+}
+
+/// A budget for the pods with these labels in its namespace. Without a selector, for none.
+struct DisruptionBudget {
+    pub name: String,
+    pub namespace: String,
+    pub labels: Option<Match>,
+    pub budget: Budget,
+}
+
+/// A HorizontalPodAutoscaler, or KEDA's ScaledObject, which creates one.
+struct Scaler {
+    pub name: String,
+    pub namespace: String,
+    /// The kind and name of the workload.
+    pub target: (String, String),
+    pub replicas: (u16, u16),
+    /// Without a `behavior`, upstream scales by an older rule than the one that a scenario's `autoscale` follows.
+    pub has_behavior: bool,
+}
+
+impl Rules {
+    /// Takes an object, if it is one of these. False when it is not.
+    pub fn take(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
+        let node = object.node;
+        match (object.kind.as_str(), object.group.as_str()) {
+            ("PodDisruptionBudget", _) => {
+                let (labels, budget) = need(node, "spec", |spec| budget(spec, cx))?;
+                self.budgets.push(DisruptionBudget {
+                    name: object.name()?,
+                    namespace: object.namespace()?,
+                    labels,
+                    budget,
+                });
+            }
+            ("ResourceQuota", "") if !quota::has_unknown_scopes(node) => match quota::quotas(object) {
+                Ok(lines) => self.quotas.extend(lines),
+                Err(error) => cx.leave_out(object.locate(error))?,
+            },
+            ("LimitRange" | "RuntimeClass", _) => {
+                cx.admission.take(object).map(drop).or_else(|error| cx.leave_out(object.locate(error)))?;
+            }
+            ("HorizontalPodAutoscaler", _) => self.scalers.push(scaler(object, ["minReplicas", "maxReplicas"], 1)?),
+            ("ScaledObject", "keda.sh") => {
+                self.scalers.push(scaler(object, ["minReplicaCount", "maxReplicaCount"], 0)?);
+            }
+            _ => return cx.admission.take(object),
+        }
+        Ok(true)
+    }
+
+    /// Does to workloads what these say.
+    pub fn apply(&mut self, services: &mut [Placed], cx: &mut Context) {
+        scale(services, self, cx);
+        creation::create(services, &mut self.quotas, cx);
+        protect(services, &self.budgets, cx);
+    }
+}
+
+/// Keeps replicas within what their autoscalers allow.
+fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
+    for scaler in &rules.scalers {
+        let (kind, name) = &scaler.target;
+        let is_target = |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
+        if !services.iter().any(|placed| is_target(&placed.key)) {
+            let (own, name) = (short(&scaler.name), short(name));
+            cx.ignored
+                .add(format!("the autoscaler {own} is not simulated: {name}, which it scales, is not in the file"));
+        }
+        for Placed { made, .. } in services.iter_mut().filter(|placed| is_target(&placed.key)) {
+            let service = &mut made.service;
+            // An autoscaler leaves alone what was scaled to nothing.
+            if service.replicas > 0 {
+                service.replicas = service.replicas.clamp(scaler.replicas.0.max(1), scaler.replicas.1.max(1));
+                service.placed_on.truncate(service.replicas.into());
+            }
+            let word = format!(
+                "the autoscaler {} is not simulated, as a manifest has no load: the replicas of {} stay at {}. To \
+                 simulate it, import the file and give the scenario a `workload` and `autoscale`",
+                short(&scaler.name),
+                service.name,
+                service.replicas
+            );
+            cx.ignored.add(word);
+            if !scaler.has_behavior {
+                cx.ignored.add(without_behavior(&short(&scaler.name)));
+            }
+        }
+    }
+}
+
+/// A scenario cannot express upstream's rule: no policies give max(2n, 4) for every n, and its window on the way up takes
+/// the lowest recommendation, not the highest.
+fn without_behavior(name: &str) -> String {
+    format!(
+        "the autoscaler {name} has no `behavior`, so Kubernetes scales up to at most max(2n, 4) replicas per sync, towards the \
+         highest recommendation of the last 5 minutes. `autoscale` defaults to max(2n, n + 4); with \
+         `up: {{policies: [{{by: 100%, per: 15s}}]}}` it differs only in going from 1 replica to 2, and up only to the latest \
+         recommendation"
+    )
+}
+
+/// Gives each budget to the services that it selects.
+fn protect(services: &mut [Placed], budgets: &[DisruptionBudget], cx: &mut Context) {
+    for DisruptionBudget { name, namespace, labels, budget } in budgets {
+        let mut any = false;
+        for Placed { made: Made { service, .. }, key } in services.iter_mut() {
+            let matches = labels.as_ref().is_some_and(|all| all.iter().all(|label| label.holds(&service.labels)));
+            if !matches || key.namespace != *namespace {
+                continue;
+            }
+            any = true;
+            match service.budget {
+                None => service.budget = Some(*budget),
+                Some(_) => cx.ignored.add(format!("{} has a second budget: {name}", service.name)),
+            }
+        }
+        if !any {
+            cx.ignored.add(format!("the budget {name} selects no pods in the file"));
+        }
+    }
+}
+
+/// A PodDisruptionBudget: of the pods with which labels, and how much. One without a selector is of none.
+fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), ReadError> {
+    let min_available = read(spec, "minAvailable", portion)?;
+    let max_unavailable = read(spec, "maxUnavailable", portion)?;
+    if min_available.is_some() && max_unavailable.is_some() {
+        return Err(ReadError::at(spec.mark, "minAvailable and maxUnavailable: expected one of them"));
+    }
+    // Of a budget that says neither the disruption controller expects no pods, and then it lets none go.
+    let max_unavailable = max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
+    let labels = read(spec, "selector", selector)?.as_ref().map(expressions);
+    let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
+    note_others(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
+    Ok((labels, Budget { min_available, max_unavailable }))
+}
+
+fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler, ReadError> {
+    let count = |node: &Node| Ok::<_, ReadError>(whole(node, u32::MAX)?.min(CONTAINERS as u32) as u16);
+    need(object.node, "spec", |spec| {
+        let target = need(spec, "scaleTargetRef", |target| {
+            let kind = read(target, "kind", text)?.unwrap_or_else(|| "Deployment".to_owned());
+            Ok((kind, need(target, "name", text)?))
+        })?;
+        let fewest = read(spec, min, count)?.unwrap_or(fewest);
+        let most = read(spec, max, count)?.unwrap_or(u16::MAX);
+        Ok(Scaler {
+            name: object.name()?,
+            namespace: object.namespace()?,
+            target,
+            replicas: (fewest, most.max(fewest)),
+            has_behavior: BEHAVIORS
+                .iter()
+                .any(|path| path.iter().try_fold(object.node, |node, key| field(node, key)).is_some()),
+        })
+    })
+}
+
+/// A [`portion`] for `maxSurge`, which may be above 100%. No update makes more new pods than there are to be.
+pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
+    let Value::Text(word) = &node.value else { return portion(node) };
+    match word.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
+        Some(percent @ 101..) => {
+            ignored.add(format!("a maxSurge of {percent}% is taken as 100%: with either, all new pods start at once"));
+            Ok(Portion::Percent(100))
+        }
+        _ => portion(node),
+    }
+}
+
+/// A number of pods, or a part of them such as 25%.
+pub fn portion(node: &Node) -> Result<Portion, ReadError> {
+    let wrong = || misfit(node, "a number of pods such as 2, or a part of them from 0% to 100%");
+    match &node.value {
+        Value::Unsigned(count) => u16::try_from(*count).map(Portion::Count).map_err(|_| wrong()),
+        Value::Text(word) => {
+            let percent = word.strip_suffix('%').and_then(|number| number.parse().ok());
+            let number = || word.parse().ok().map(Portion::Count);
+            percent.filter(|percent| *percent <= 100).map(Portion::Percent).or_else(number).ok_or_else(wrong)
+        }
+        _ => Err(wrong()),
+    }
+}

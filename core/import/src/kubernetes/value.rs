@@ -1,0 +1,85 @@
+//! Readers of scalar fields: strings, quantities, timestamps, conditions.
+
+use super::resource::is_cpu;
+use crate::quantity::quantity;
+use crate::tree::{entries, field, items, labels, misfit, read, whole};
+use switchyard_algorithms::kube::{Invalid, Labels, Quantities};
+use switchyard_base::order::Gather as _;
+use switchyard_base::yaml::{Node, Pair, ReadError, Value};
+
+/// The value at the end of some keys.
+pub fn at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
+    path.iter().try_fold(node, |node, key| field(node, key))
+}
+
+/// The text at the end of some keys. YAML makes a truth value of `true` without quotes.
+pub fn word<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
+    match &at(node, path)?.value {
+        Value::Text(text) => Some(text),
+        Value::Bool(value) => Some(if *value { "true" } else { "false" }),
+        _ => None,
+    }
+}
+
+/// The whole number at the end of some keys.
+pub fn number(node: &Node, path: &[&str]) -> Option<u32> {
+    whole(at(node, path)?, i32::MAX as u32).ok()
+}
+
+/// The items at the end of some keys.
+pub fn list<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> &'n [Node<'a>] {
+    at(node, path).and_then(|list| items(list).ok()).unwrap_or_default()
+}
+
+pub fn own_labels(object: &Node) -> Result<Labels, ReadError> {
+    Ok(read(object, "metadata", |metadata| read(metadata, "labels", labels))?.flatten().unwrap_or_default())
+}
+
+pub fn annotation<'n>(object: &'n Node, key: &str) -> Option<&'n str> {
+    word(object, &["metadata", "annotations", key])
+}
+
+pub fn condition<'n, 'a>(object: &'n Node<'a>, kind: &str) -> Option<&'n Node<'a>> {
+    list(object, &["status", "conditions"]).iter().find(|condition| word(condition, &["type"]) == Some(kind))
+}
+
+pub fn holds(condition: &Node) -> bool {
+    matches!(word(condition, &["status"]), Some("True" | "true"))
+}
+
+/// The amounts under a key: millicores, bytes or pieces, rounded up as Kubernetes does.
+pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
+    let one = |pair: &Pair| {
+        let value = quantity(&pair.node).map_err(|error| error.within(&pair.key))?;
+        let value = if is_cpu(&pair.key) { value * 1_000.0 } else { value };
+        // A product of doubles may lie just above the whole number that was written.
+        let whole = if (value - value.round()).abs() <= value * 1e-15 { value.round() } else { value.ceil() };
+        Ok((pair.key.to_string(), whole as i64))
+    };
+    let is_stated = |pair: &&Pair| !matches!(pair.node.value, Value::Null);
+    Ok(read(node, key, |map| entries(map)?.iter().filter(is_stated).map(one).try_gather())?.unwrap_or_default())
+}
+
+/// Seconds, of which Kubernetes takes 64 bits; less than none are none.
+pub fn seconds(node: &Node) -> Result<u32, ReadError> {
+    match node.value {
+        Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),
+        Value::Negative(_) => Ok(0),
+        _ => whole(node, u32::MAX).map_err(|_| misfit(node, "a whole number")),
+    }
+}
+
+/// A moment as the API server writes it, `2026-03-01T09:30:00Z`, in seconds since 1970.
+pub fn moment(node: &Node, path: &[&str]) -> Option<i64> {
+    let text = word(node, path)?;
+    let number = |from: usize, digits: usize| text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from);
+    // In a year that begins in March the leap day is the last.
+    let months = number(0, 4)? * 12 + number(5, 2)? - 3;
+    let (year, month) = (months / 12, months % 12);
+    let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + number(8, 2)? - 719_469;
+    Some(((days * 24 + number(11, 2)?) * 60 + number(14, 2)?) * 60 + number(17, 2)?)
+}
+
+pub fn invalid(invalid: Invalid) -> ReadError {
+    ReadError::nowhere(invalid.to_string())
+}

@@ -1,0 +1,243 @@
+//! Tables of tasks, as files and as pasted text: a task per row, and notes on what is skipped.
+//!
+//! A row needs a length; without a column for it, every task arrives at 0 s. The columns go by the names that courses and
+//! simulators give them (`names.rs`), such as `Process`, `Arrival Time`, `Burst Time (ms)` and `prio`. Bare numbers are
+//! seconds, and memory is in megabytes. Columns with results (waiting or turnaround times) are not read, nor are titles, comments, empty rows and rows
+//! of averages; notes say so. Names stay as they are written.
+//!
+//! A log may give a start and an end in place of a length. Arrivals that are dates, Unix times or times of day count from the
+//! first one (`survey.rs`). Of what `sacct` prints (`slurm.rs`), steps and jobs that never started are left out;
+//! `programs.rs` knows other logs. Headings that are not known can be mapped to columns (`map.rs`, `chooser.rs`).
+//!
+//! In errors, the column is the place in the row, counted from 1, and the path is the column's name.
+
+mod calendar;
+mod chooser;
+mod columns;
+mod error;
+mod map;
+mod names;
+mod number;
+mod programs;
+mod remarks;
+mod row;
+mod sheet;
+mod slurm;
+mod survey;
+
+use columns::Head;
+use csv::StringRecord;
+use remarks::{Notes, Remark};
+use row::{AMOUNT, Row};
+use sheet::{Sheet, is_rule};
+use slurm::Entry;
+use std::collections::BTreeMap;
+use survey::{Epoch, Survey};
+use switchyard_scenario::{ScenarioError, TASKS, TaskSpec};
+
+pub(super) use sheet::{is_table, resembles_table};
+pub(super) use survey::UNIX;
+#[doc(hidden)]
+pub use {chooser::Chooser, error::TableError, map::ColumnMap};
+
+/// What a table says.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Table {
+    /// The tasks in the order of their rows, each with its class where a column names one.
+    pub tasks: Vec<TaskSpec>,
+    /// What of the table is not read, a sentence each.
+    pub notes: Vec<String>,
+}
+
+/// Reads the tasks of a table: CSV with any usual separator, Markdown, or what a spreadsheet puts on the clipboard.
+///
+/// ```
+/// # mod switchyard { pub use switchyard_import as import; }
+/// let table = switchyard::import::table::read("Process\tArrival Time\tBurst Time (ms)\nP1\t0\t5\n").unwrap();
+/// assert_eq!((table.tasks[0].name.as_deref(), table.tasks[0].work.to_string()), (Some("P1"), "5ms".to_owned()));
+/// ```
+///
+/// # Errors
+/// What is wrong, at its place; or that the header row is missing, and what it would be.
+pub fn read(text: &str) -> Result<Table, ScenarioError> {
+    Ok(read_mapped(text, &ColumnMap::default())?)
+}
+
+/// The same where the user says which heading is which column.
+#[doc(hidden)]
+pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<Table, TableError> {
+    let Reading { mut table, last_note, .. } = reading(text, map)?;
+    table.notes.extend(last_note);
+    Ok(table)
+}
+
+/// A table, and what making a scenario of it takes besides.
+pub(super) struct Reading {
+    pub table: Table,
+    pub kind: Kind,
+    /// The note that matters least, to go after those about the scenario.
+    pub last_note: Option<String>,
+}
+
+/// What the rows of a table are.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Kind {
+    /// Tasks that run once.
+    Tasks,
+    /// Jobs that ran on a machine of unknown size.
+    Log,
+    /// Tasks that recur with their period, from their arrival on.
+    Periodic,
+}
+
+pub(super) fn reading(text: &str, map: &ColumnMap) -> Result<Reading, TableError> {
+    let mut sheet = Sheet::find(text, map)?;
+    name_from_first_column(&mut sheet);
+    let survey = Survey::of(&mut sheet);
+    let mut notes = Notes::default();
+    sheet.rows().0.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.skipped(row));
+    notes.of_header(&sheet, &survey);
+    if !sheet.columns.has("arrival") {
+        notes.add("no column says when tasks arrive: all do at 0 s");
+    }
+    let mut tasks = tasks(&sheet, &survey, &mut notes)?;
+    if tasks.is_empty() {
+        let why = "none of them started, or their submit and run times are unknown";
+        return Err(ScenarioError::whole(match notes.left_out() {
+            0 => "there are no tasks below the header row".to_owned(),
+            _ => format!("no job of this file can be run: {why}"),
+        })
+        .into());
+    }
+    if survey.epoch != Epoch::Run {
+        let first = tasks.iter().map(|task| task.arrival.0).min().unwrap_or_default();
+        tasks.iter_mut().for_each(|task| task.arrival.0 -= first);
+    }
+    if tasks.iter().any(|task| task.memory > Some(AMOUNT)) {
+        tasks.iter_mut().for_each(|task| task.memory = None);
+        notes.add("memory is left out: the jobs used more than can be counted");
+    }
+    let has_periods = tasks.iter().any(|task| task.period.is_some());
+    let kind = match () {
+        () if survey.is_log => Kind::Log,
+        () if has_periods && has_phases(&sheet, &tasks) => Kind::Periodic,
+        () => Kind::Tasks,
+    };
+    if has_periods && kind == Kind::Tasks {
+        notes.add("each row runs once, and its period only ranks it: call the column of arrivals \"phase\" for tasks that recur");
+    }
+    let last_note = notes.last.take();
+    let notes = notes.sentences(&tasks, &sheet, survey.epoch);
+    Ok(Reading { table: Table { tasks, notes }, kind, last_note })
+}
+
+/// The tasks of the rows below the header.
+fn tasks(sheet: &Sheet, survey: &Survey, notes: &mut Notes) -> Result<Vec<TaskSpec>, ScenarioError> {
+    let (mut tasks, mut priorities, mut ids, mut job) = (Vec::new(), Vec::new(), BTreeMap::new(), String::new());
+    let mut rows = sheet.rows().1.peekable();
+    while let Some(record) = rows.next() {
+        let record = record.map_err(fault)?;
+        let row = Row { record: &record, columns: &sheet.columns, survey };
+        let is_last = || !matches!(rows.peek(), Some(Ok(next)) if next.iter().any(|cell| !cell.is_empty()));
+        if is_rule(&record) || record == sheet.header || record.position().map(csv::Position::line) == survey.units {
+            continue;
+        }
+        if row.is_logged() && !is_run(&row, &mut job, notes) {
+            continue;
+        }
+        if row.is_no_task(is_last) {
+            notes.skipped(&record);
+            continue;
+        }
+        let task = row.task()?;
+        notes.of_row(&row, &sheet.header);
+        if tasks.len() == TASKS {
+            return Err(ScenarioError::whole(format!("more than {TASKS} tasks")));
+        }
+        if let (Some(id), Some(name)) = (row.text("id").filter(|_| sheet.columns.has("after")), &task.name) {
+            ids.insert(id.to_owned(), name.clone());
+        }
+        if survey.slurm.is_some() {
+            priorities.push(row.slurm_priority()?);
+        }
+        tasks.push(task);
+    }
+    slurm::rank(&mut tasks, &priorities);
+    name_predecessors(&mut tasks, &ids);
+    Ok(tasks)
+}
+
+/// Whether a row of a log is a job that can be run. `job` is the id of the last row that was no step.
+fn is_run(row: &Row, job: &mut String, notes: &mut Notes) -> bool {
+    let (id, slurm) = (row.text("id"), row.survey.slurm.as_ref());
+    let entry = slurm.map_or(Entry::Job, |slurm| slurm.entry(id, row.text("name"), job));
+    if entry == Entry::Step {
+        notes.steps += 1;
+        return false;
+    }
+    id.unwrap_or_default().clone_into(job);
+    if let Some(why) = row.why_left_out() {
+        notes.remark(why);
+        return false;
+    }
+    if row.is_unfinished() {
+        notes.remark(Remark::Unfinished);
+    }
+    match entry {
+        Entry::Component => notes.remark(Remark::Component),
+        Entry::LoneStep => notes.remark(Remark::LoneStep),
+        Entry::Truncated => notes.remark(Remark::Truncated),
+        Entry::Job | Entry::Step => {}
+    }
+    true
+}
+
+/// True when arrivals are the first releases of tasks that recur. Where a column of arrivals has other times
+/// than 0, each row is one job.
+fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
+    let Some((place, _)) = sheet.columns.get("arrival") else { return true };
+    let is_first = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
+    let is_release = Head::of(&sheet.header[place]).word.starts_with("release");
+    sheet.columns.has("phase")
+        || is_release && tasks.iter().all(is_first)
+        || tasks.iter().all(|task| task.arrival.0 == 0)
+}
+
+/// Spreadsheets often leave the head of the first column empty.
+fn name_from_first_column(sheet: &mut Sheet) {
+    let is_unnamed = !sheet.columns.has("name") && !sheet.columns.has("id") && sheet.header.get(0) == Some("");
+    if is_unnamed {
+        sheet.columns.name_at(0);
+    }
+}
+
+/// `sep=;` above a table is for Excel.
+fn is_excel_mark(row: &StringRecord) -> bool {
+    row.get(0).is_some_and(|first| first.to_ascii_lowercase().starts_with("sep="))
+}
+
+/// Makes names of the lists in `after`: semicolons stand between them, or commas, and numbers may stand for names.
+fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
+    if tasks.iter().all(|task| task.after.is_empty()) {
+        return;
+    }
+    let known: std::collections::BTreeSet<String> = tasks.iter().filter_map(|task| task.name.clone()).collect();
+    let named = |name: &str| match known.contains(name) {
+        true => name.to_owned(),
+        false => ids.get(name).map_or_else(|| name.to_owned(), Clone::clone),
+    };
+    for task in tasks {
+        let lists = std::mem::take(&mut task.after);
+        for part in lists.iter().flat_map(|list| list.split(';')).map(str::trim).filter(|part| !part.is_empty()) {
+            match known.contains(part) {
+                true => task.after.push(part.to_owned()),
+                false => task.after.extend(part.split(',').map(str::trim).filter(|name| !name.is_empty()).map(named)),
+            }
+        }
+    }
+}
+
+fn fault(error: csv::Error) -> ScenarioError {
+    let line = error.position().map_or(0, |position| position.line() as u32);
+    ScenarioError { line, column: u32::from(line > 0), path: String::new(), message: error.to_string() }
+}

@@ -1,0 +1,266 @@
+//! Numbers as people and spreadsheets write them: `2.5`, `2,5`, `1,234.5`, `1.234,5`, `1 234`, and times with units.
+//!
+//! What a lone comma or point before three digits means depends on who wrote the table, so it is told by its other
+//! numbers and by what separates its columns; where neither tells, the cell is refused rather than guessed.
+
+use super::calendar::{self, DAY, Date, DateOrder, HOUR};
+use std::borrow::Cow;
+use switchyard_base::clock::{self, Duration};
+
+/// What a sign between digits means in one table.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Sign {
+    /// Between a number and its fraction.
+    Fraction,
+    /// Between thousands.
+    Thousands,
+    /// The table does not tell.
+    Unclear,
+}
+
+/// How a table writes its numbers.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Numerals {
+    pub comma: Sign,
+    pub point: Sign,
+    pub dates: DateOrder,
+}
+
+impl Numerals {
+    /// Before any cell was seen.
+    pub const UNCLEAR: Self = Self { comma: Sign::Unclear, point: Sign::Unclear, dates: DateOrder::Unclear };
+    /// In a table whose columns commas separate: its programs write points before fractions.
+    pub const ENGLISH: Self = Self { comma: Sign::Thousands, point: Sign::Fraction, ..Self::UNCLEAR };
+
+    /// Learns from a cell that can be read in one way only, such as `2,5`.
+    pub fn learn(&mut self, cell: &str) {
+        let digits = cell.trim_end_matches(|letter: char| letter.is_alphabetic() || letter == ' ');
+        let mut signs = digits.matches([',', '.']);
+        if let (Some(sign), None) = (signs.next(), signs.next())
+            && digits.bytes().all(|byte| byte.is_ascii_digit() || b",.".contains(&byte))
+            && !in_thousands(digits, sign)
+        {
+            *(if sign == "," { &mut self.comma } else { &mut self.point }) = Sign::Fraction;
+        }
+    }
+
+    /// What the signs mean once all cells were seen: where one is before fractions, the other is between thousands.
+    pub fn settled(self) -> Self {
+        match (self.comma, self.point) {
+            (Sign::Fraction, Sign::Unclear) => Self { point: Sign::Thousands, ..self },
+            (Sign::Unclear, Sign::Fraction) => Self { comma: Sign::Thousands, ..self },
+            // `1.234` is what it is to programs.
+            (Sign::Unclear, Sign::Unclear) => Self { point: Sign::Fraction, ..self },
+            _ => self,
+        }
+    }
+
+    /// The number in the spelling of programs.
+    fn plain<'t>(&self, text: &'t str) -> Result<Cow<'t, str>, Unread> {
+        let Some(last) = text.rfind([',', '.']) else { return Ok(Cow::Borrowed(text)) };
+        let (sign, other, meaning) = match &text[last..=last] {
+            "," => (",", ".", self.comma),
+            _ => (".", ",", self.point),
+        };
+        let has_fraction = match text.matches(sign).count() {
+            1 if text.contains(other) || !in_thousands(text, sign) => true,
+            1 if meaning == Sign::Unclear => return Err(Unread::TwoWays),
+            1 => meaning == Sign::Fraction,
+            _ => false,
+        };
+        let (whole, thousands) = if has_fraction { (&text[..last], other) } else { (text, sign) };
+        match whole.contains(thousands) {
+            true if !in_thousands(whole, thousands) => Err(Unread::NoNumber),
+            false if sign == "." => Ok(Cow::Borrowed(text)),
+            _ => Ok(Cow::Owned(text.replace(thousands, "").replace(',', "."))),
+        }
+    }
+
+    /// Reads a number; `Err` says what was expected instead.
+    pub fn number(&self, cell: &str) -> Result<f64, Unread> {
+        let cell = &*narrow(cell);
+        let grouping = |letter: char| matches!(letter, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
+        let joined: Cow<str> = match cell.contains(grouping) {
+            true if cell
+                .split(grouping)
+                .skip(1)
+                .all(|group| group.bytes().take_while(u8::is_ascii_digit).count() == 3) =>
+            {
+                Cow::Owned(cell.replace(grouping, ""))
+            }
+            _ => Cow::Borrowed(cell),
+        };
+        let plain = self.plain(&joined)?;
+        let number =
+            plain.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte)).then(|| plain.parse().ok());
+        number.flatten().ok_or(Unread::NoNumber)
+    }
+
+    /// Reads a number with or without a unit, in what `unit` counts; a bare one is `own` of that.
+    pub fn measured(&self, cell: &str, own: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, Unread> {
+        self.term(cell, unit).map(|(number, each)| number * each.unwrap_or(own))
+    }
+
+    /// A number, and the size of its unit if it has one.
+    fn term(&self, cell: &str, unit: fn(&str) -> Option<f64>) -> Result<(f64, Option<f64>), Unread> {
+        let is_unit = |(at, letter): (usize, char)| {
+            let exponent = matches!(letter, 'e' | 'E')
+                && cell[at + 1..].starts_with(|next: char| next.is_ascii_digit() || next == '-' || next == '+');
+            letter.is_alphabetic() && !exponent
+        };
+        let end = cell.char_indices().find(|letter| is_unit(*letter)).map_or(cell.len(), |(at, _)| at);
+        let each = match &cell[end..] {
+            "" => None,
+            word => Some(unit(&word.to_lowercase()).ok_or(Unread::NoNumber)?),
+        };
+        Ok((self.number(cell[..end].trim_end())?, each))
+    }
+
+    /// Reads a number of processors or nodes: `1K` of Slurm is 1024, `500m` of Kubernetes is half of one, and of a range
+    /// `2-4` the least counts.
+    pub fn count(&self, cell: &str) -> Result<f64, Unread> {
+        let unit = |word: &str| match word.trim_end_matches('s') {
+            "k" => Some(1_024.0),
+            "m" => Some(1e-3),
+            "cpu" | "core" | "node" => Some(1.0),
+            _ => None,
+        };
+        let is_whole = |part: &str| part.parse::<u32>().is_ok();
+        let range = cell.split_once('-').filter(|(least, most)| is_whole(least) && is_whole(most));
+        self.measured(range.map_or(cell, |(least, _)| least), 1.0, unit)
+    }
+
+    /// Reads a length of time whose bare numbers are so many `seconds` each, a clock, or a date as the time since 1970. A
+    /// clock of two numbers begins with one that counts `first` seconds.
+    pub fn time(&self, cell: &str, seconds: f64, first: f64) -> Result<Duration, Unread> {
+        let cell = &*narrow(cell);
+        let read = match (calendar::clock(cell, first), Date::read(cell)) {
+            (Some(clock), _) => clock,
+            (None, Some(date)) => date.since_1970(self.dates).ok_or(Unread::TwoDates)?,
+            (None, None) => self
+                .measured(cell, seconds, unit)
+                .or_else(|why| clock::sum_of_terms(cell, seconds, &|term| self.term(term, unit).ok()).ok_or(why))?,
+        };
+        Duration::from_secs_f64(read).ok_or(if read > 0.0 { Unread::TooLong } else { Unread::NoNumber })
+    }
+
+    /// True for what is meant as a time, even if it is too long or an ambiguous date.
+    pub fn is_time(&self, cell: &str) -> bool {
+        !matches!(self.time(cell, 1.0, HOUR), Err(Unread::NoNumber | Unread::TwoWays))
+    }
+}
+
+/// Megabytes in a byte.
+pub(super) const BYTE: f64 = 1.0 / 1_048_576.0;
+
+/// Megabytes in one of a unit, by its name in small letters.
+pub(super) fn size(word: &str) -> Option<f64> {
+    Some(match word.trim_end_matches('b').trim_end_matches('i') {
+        _ if ["b", "byte", "bytes"].contains(&word) => BYTE,
+        "k" => 1.0 / 1_024.0,
+        "m" => 1.0,
+        "g" => 1_024.0,
+        "t" => 1_048_576.0,
+        _ => return None,
+    })
+}
+
+/// Digits and signs in their usual width: Chinese and Japanese keyboards have wide ones too.
+fn narrow(text: &str) -> Cow<'_, str> {
+    const WIDE: std::ops::RangeInclusive<char> = '！'..='～';
+    let usual = |letter: char| match WIDE.contains(&letter) {
+        true => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
+        false => letter,
+    };
+    match text.contains(|letter| WIDE.contains(&letter)) {
+        true => Cow::Owned(text.chars().map(usual).collect()),
+        false => Cow::Borrowed(text),
+    }
+}
+
+/// True when `sign` stands before groups of three digits only, as in `1,234`.
+fn in_thousands(text: &str, sign: &str) -> bool {
+    let mut groups = text.trim_start_matches(['+', '-']).split(sign);
+    let first = groups.next().unwrap_or_default();
+    (1..=3).contains(&first.len())
+        && !first.starts_with('0')
+        && first.bytes().all(|byte| byte.is_ascii_digit())
+        && groups.all(|group| group.len() == 3 && group.bytes().all(|byte| byte.is_ascii_digit()))
+}
+
+/// Why a cell is no number.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Unread {
+    NoNumber,
+    /// `1,234` where nothing tells what the comma is.
+    TwoWays,
+    /// `03/01/2026` where nothing tells which is the day.
+    TwoDates,
+    /// A time beyond the longest of a run.
+    TooLong,
+}
+
+/// Seconds in one of a unit, by its name in small letters: those of every time, and what courses write.
+pub(super) fn unit(word: &str) -> Option<f64> {
+    match word.trim_end_matches('.') {
+        "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos" | "secondes" | "sekunden" => {
+            Some(1.0)
+        }
+        "ns" | "nsec" | "nanos" | "nanosecond" | "nanoseconds" => Some(1e-9),
+        "micros" | "微秒" => Some(1e-6),
+        "millis" | "msecs" | "毫秒" | "milisegundos" | "milissegundos" => Some(1e-3),
+        "mm:ss" | "m:ss" | "分钟" | "分" | "minutos" | "minuten" => Some(60.0),
+        "hh:mm" | "h:mm" | "小时" | "horas" | "heures" | "stunden" => Some(HOUR),
+        "天" => Some(DAY),
+        word => clock::unit(word),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{HOUR, Numerals, Unread};
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    fn learnt(cells: &[&str]) -> Numerals {
+        let mut numerals = Numerals::UNCLEAR;
+        cells.iter().for_each(|cell| numerals.learn(cell));
+        numerals.settled()
+    }
+
+    #[test]
+    fn clocks_and_dates_are_times() {
+        let seconds = |cell: &str| Numerals::ENGLISH.time(cell, 1.0, HOUR).map(|time| time.as_secs_f64());
+        assert_eq!(seconds("01:02:03"), Ok(3_723.0));
+        assert_eq!(seconds("2-00:00:01.5"), Ok(172_801.5));
+        assert_eq!(seconds("0:30"), Ok(1_800.0));
+        for text in ["2024-03-01 00:00:00", "2024-03-01T00:00", "2024-03-01"] {
+            assert_eq!(seconds(text), Ok(1_709_251_200.0), "{text}");
+        }
+        assert_eq!(seconds("1970-01-01T00:00:01Z"), Ok(1.0));
+    }
+
+    #[test]
+    fn a_sign_before_three_digits_is_what_the_table_says() {
+        let two_ways = Err(Unread::TwoWays);
+        let cases: [(&[&str], &str, Result<f64, Unread>); 14] = [
+            (&[], "1.234", Ok(1.234)),
+            (&[], "1,234", two_ways),
+            (&["2,5"], "1,234", Ok(1.234)),
+            (&["2,5"], "1.234", Ok(1_234.0)),
+            (&["2.5"], "1,234", Ok(1_234.0)),
+            (&[], "2,5", Ok(2.5)),
+            (&[], "0,125", Ok(0.125)),
+            (&[], "1,234.5", Ok(1_234.5)),
+            (&[], "1.234,5", Ok(1_234.5)),
+            (&[], "1,234,567", Ok(1_234_567.0)),
+            (&[], "1.234.567", Ok(1_234_567.0)),
+            (&[], "1 234", Ok(1_234.0)),
+            (&[], "1'234.5", Ok(1_234.5)),
+            (&[], "1,2,3", Err(Unread::NoNumber)),
+        ];
+        for (cells, text, expected) in cases {
+            assert_eq!(learnt(cells).number(text), expected, "{text} beside {cells:?}");
+        }
+    }
+}

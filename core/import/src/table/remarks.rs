@@ -1,0 +1,238 @@
+//! Notes on a table: the rows that are skipped, and the assumptions about the others.
+
+use super::calendar;
+use super::columns::unused;
+use super::number::unit;
+use super::row::Row;
+use super::sheet::{Sheet, is_rule};
+use super::survey::{Epoch, Survey};
+use csv::StringRecord;
+use switchyard_base::hint::short;
+use switchyard_scenario::TaskSpec;
+
+/// What may be so of a job in a log.
+#[derive(Clone, Copy)]
+pub(super) enum Remark {
+    Unstarted,
+    Unmeasured,
+    Unfinished,
+    Component,
+    LoneStep,
+    Truncated,
+}
+
+/// What is said of the jobs with each [`Remark`].
+const REMARKS: [&str; 6] = [
+    "left out: never started",
+    "left out: unknown submit time or run time",
+    "had not ended: the length is the time so far",
+    "belonged to a heterogeneous job: each component starts by itself",
+    "came from a step whose job has no row",
+    "had a truncated id, and may be a step: call sacct with -X or -P",
+];
+
+/// The columns of times whose units are compared.
+const TIMES: [&str; 8] = ["arrival", "length", "deadline", "due", "period", "estimate", "io_every", "io_length"];
+/// How many rows tell the units.
+const UNIT_SAMPLE: usize = 1_000;
+/// The most unused columns that get a note each, and that a note about more of them names.
+const UNUSED_MAX: usize = 5;
+
+/// How a column of times is written.
+#[derive(Clone, Copy, Default)]
+struct Units {
+    /// Some number above 0 has no unit, in its cell or in the header.
+    has_none: bool,
+    has_seconds: bool,
+    has_other: bool,
+}
+
+/// The notes of a table, with each row that is passed over up to a number.
+#[derive(Default)]
+pub(super) struct Notes {
+    all: Vec<String>,
+    skipped: usize,
+    /// Rows that are steps of jobs.
+    pub steps: usize,
+    remarks: [usize; REMARKS.len()],
+    /// The first clock of two numbers that is taken for hours and minutes.
+    pair: Option<String>,
+    has_unnamed: bool,
+    has_bare_lengths: bool,
+    rows: usize,
+    /// For each of [`TIMES`].
+    units: [Units; TIMES.len()],
+    /// The note about many unused columns, which goes after all others.
+    pub last: Option<String>,
+}
+
+impl Notes {
+    const SHOWN: usize = 10;
+
+    pub fn add(&mut self, note: impl Into<String>) {
+        self.all.push(note.into());
+    }
+
+    pub fn remark(&mut self, remark: Remark) {
+        self.remarks[remark as usize] += 1;
+    }
+
+    /// How many jobs are left out.
+    pub fn left_out(&self) -> usize {
+        self.remarks[Remark::Unstarted as usize] + self.remarks[Remark::Unmeasured as usize]
+    }
+
+    pub fn skipped(&mut self, row: &StringRecord) {
+        let cells: Vec<_> = row.iter().filter(|cell| !cell.is_empty()).collect();
+        let line = row.position().map_or(0, |position| position.line());
+        if !cells.is_empty() && !is_rule(row) {
+            self.skipped += 1;
+            if self.skipped <= Self::SHOWN {
+                self.add(format!("line {line} is not a task: {:?}", short(&cells.join(" "))));
+            }
+        }
+    }
+
+    /// Tells which columns are not read, and which stand for others.
+    pub fn of_header(&mut self, sheet: &Sheet, survey: &Survey) {
+        let Sheet { header, columns, .. } = sheet;
+        let headings: Vec<_> = survey.unused(sheet).map(|place| &header[place]).collect();
+        if headings.len() <= UNUSED_MAX {
+            headings.into_iter().for_each(|heading| self.add(unused(heading)));
+        } else {
+            let first: Vec<_> = headings.iter().copied().take(UNUSED_MAX).map(short).collect();
+            self.last = Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
+        }
+        let head = |column: &str| columns.get(column).map(|(place, _)| short(&header[place]));
+        if let (None, Some(start), Some(end)) = (head("length"), head("start"), head("end")) {
+            self.add(format!("no column says how long tasks run: a length is the time from {start:?} to {end:?}"));
+        }
+        if let (None, Some(nodes)) = (head("cpu"), head("nodes")) {
+            self.add(format!("no column says how many processors a task holds: it holds as many as {nodes:?} says"));
+        }
+        if let Some(slurm) = &survey.slurm {
+            if slurm.has_cpu_time {
+                self.add("a length is the CPUTime of a job divided by its processors");
+            }
+            if columns.has("priority") {
+                self.add(
+                    "in Slurm the largest priority goes first: priorities are their ranks here, 0 for the largest",
+                );
+            }
+        }
+        if survey.is_log && columns.has("start") && columns.get("start") == columns.get("arrival") {
+            self.add("no column says when jobs were submitted: each arrives when it started");
+        }
+        if let Some(arrival) = head("arrival").filter(|_| survey.may_be_serial) {
+            self.add(format!(
+                "the arrivals in {arrival:?} are read as seconds: write (date) behind that name if they are a spreadsheet's dates"
+            ));
+        }
+    }
+
+    /// Takes in a row that is a task.
+    pub fn of_row(&mut self, row: &Row, header: &StringRecord) {
+        let is_unnamed = |(place, head): (usize, &str)| {
+            head.is_empty() && !row.columns.reads(place) && !row.record.get(place).unwrap_or("").is_empty()
+        };
+        self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
+        if self.pair.is_none() && row.counts_hours() {
+            let bare = |column| row.text(column).filter(|_| row.columns.get(column).is_some_and(|(_, it)| it == 1.0));
+            let mut cells = ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(bare);
+            self.pair = cells.find(|cell| calendar::is_pair(cell)).map(short);
+        }
+        if row.survey.epoch != Epoch::Run && row.survey.slurm.is_none() {
+            let is_bare = row.text("length").is_some_and(|cell| row.survey.numerals.number(cell).is_ok());
+            self.has_bare_lengths |= is_bare;
+        }
+        self.rows += 1;
+        if self.rows <= UNIT_SAMPLE && row.survey.epoch == Epoch::Run && !row.survey.is_log {
+            self.of_units(row);
+        }
+    }
+
+    fn of_units(&mut self, row: &Row) {
+        for (units, column) in self.units.iter_mut().zip(TIMES) {
+            let (Some(cell), Some((place, each))) = (row.text(column), row.columns.get(column)) else { continue };
+            let number = row.survey.numerals.number(cell).ok();
+            let word = cell[cell.trim_end_matches(char::is_alphabetic).len()..].to_lowercase();
+            match number.and(row.columns.has_unit(place).then_some(each)).or(unit(&word)) {
+                Some(1.0) => units.has_seconds = true,
+                Some(_) => units.has_other = true,
+                None => units.has_none |= number > Some(0.0),
+            }
+        }
+    }
+
+    /// A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so. A column that has both
+    /// bare numbers and units gets no note.
+    fn of_mixed_units(&mut self, sheet: &Sheet) {
+        let head = |column: &str| sheet.columns.get(column).map(|(place, _)| short(&sheet.header[place]));
+        let all = self.units.into_iter().zip(TIMES);
+        let other =
+            all.clone().find(|(units, _)| units.has_other && !units.has_none).and_then(|(_, column)| head(column));
+        for (_, column) in all.filter(|(units, _)| units.has_none && !units.has_seconds && !units.has_other) {
+            if let (Some(bare), Some(other)) = (head(column), &other) {
+                self.add(format!(
+                    "the {column} column {bare:?} has no unit and is read as seconds, unlike {other:?}: write its unit behind its \
+                     name, such as (ms)"
+                ));
+            }
+        }
+    }
+
+    /// Tells what is assumed of all tasks, and gives every note.
+    pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
+        if self.steps > 0 {
+            self.add(format!("job steps left out, as a job includes its steps: {}", self.steps));
+        }
+        let all = tasks.len() + self.left_out();
+        for (count, what) in self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0) {
+            self.add(format!("{count} of {all} jobs {what}"));
+        }
+        self.of_times(sheet, epoch);
+        self.of_mixed_units(sheet);
+        // Books mean either; deadlines that no task could meet as instants are lengths of time.
+        let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|it| it.0 >= task.arrival.0 + task.work.0);
+        let is_plain = |(place, _): (usize, f64)| !sheet.header[place].to_lowercase().contains("rel");
+        if sheet.columns.get("deadline").is_some_and(is_plain)
+            && epoch == Epoch::Run
+            && tasks.iter().all(is_after_end)
+            && tasks.iter().any(|task| task.arrival.0 > 0)
+        {
+            self.add("a deadline counts from the arrival of its task: call the column \"absolute deadline\" if it counts from 0");
+        }
+        if self.has_unnamed {
+            self.add("a column without a name is not used");
+        }
+        if self.skipped > Self::SHOWN {
+            self.add(format!("further lines that are not tasks: {}", self.skipped - Self::SHOWN));
+        }
+        self.all
+    }
+
+    fn of_times(&mut self, sheet: &Sheet, epoch: Epoch) {
+        if let Some(pair) = self.pair.take() {
+            self.add(format!(
+                "{pair:?} is read as hours and minutes: write (mm:ss) behind the column's name for minutes and seconds"
+            ));
+        }
+        match epoch {
+            Epoch::Run => {}
+            Epoch::Calendar | Epoch::Serial => self.add("arrivals are dates: they count from the first one"),
+            Epoch::Unix(unit) => self.add(format!("arrivals are Unix times in {unit}: they count from the first one")),
+            Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
+            Epoch::Overnight => self.add("arrivals are times of day and pass midnight: they count from the first one"),
+        }
+        // Beside clocks a bare length is often minutes, and beside milliseconds or days it is often those.
+        let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Unix("s"));
+        if let Some((place, 1.0)) = sheet.columns.get("length").filter(|_| self.has_bare_lengths && is_in_doubt)
+            && !sheet.columns.has_unit(place)
+        {
+            let head = short(&sheet.header[place]);
+            self.add(format!(
+                "the numbers of {head:?} are seconds: write another unit behind that name, such as (min) or (ms)"
+            ));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! The safety and liveness properties of a replicated log, with their names.
+
+use switchyard_consensus::Invariant;
+use switchyard_diagram::{Text, text};
+
+/// An invariant of the world's checker, or a property that only the laboratory checks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Guarantee {
+    Log(Invariant),
+    /// A follower commits only what a leader has committed.
+    CommitConsistency,
+    /// A read sees every write that was answered or read before it began.
+    Linearizability,
+    /// That of [`switchyard_world::progress`].
+    Progress,
+}
+
+impl Guarantee {
+    pub fn all() -> impl Iterator<Item = Self> {
+        Invariant::ALL.into_iter().map(Self::Log).chain([
+            Self::CommitConsistency,
+            Self::Linearizability,
+            Self::Progress,
+        ])
+    }
+
+    pub fn key(self) -> &'static str {
+        self.words()[0]
+    }
+
+    pub fn name(self) -> Text {
+        Text { en: self.key().replace('_', " "), zh: self.words()[1].to_owned() }
+    }
+
+    /// The condition that it is violated.
+    pub fn breach(self) -> Text {
+        let [_, _, en, zh] = self.words();
+        Text { en: en.to_owned(), zh: zh.to_owned() }
+    }
+
+    /// The verdict on a run that violates it, at a node where that is known.
+    pub fn headline(self, node: Option<&str>) -> Text {
+        let (Text { en: name, zh: zh_name }, Text { en, zh }) = (self.name(), self.breach());
+        match (self, node) {
+            (Self::Progress, _) => text!("Liveness violated: {en}.", "活性被违反：{zh}。"),
+            (_, None) => text!("Safety violated: {name} ({en}).", "安全性被违反：{zh_name}（{zh}）。"),
+            (_, Some(node)) => {
+                text!("Safety violated at {node}: {name} ({en}).", "安全性在 {node} 被违反：{zh_name}（{zh}）。")
+            }
+        }
+    }
+
+    fn words(self) -> [&'static str; 4] {
+        let invariant = match self {
+            Self::Log(invariant) => invariant,
+            Self::CommitConsistency => {
+                return [
+                    "commit_consistency",
+                    "提交一致性",
+                    "a follower commits before its leader",
+                    "跟随者先于领导者提交",
+                ];
+            }
+            Self::Linearizability => return ["linearizability", "线性一致性", "a read was stale", "读到了过期的值"],
+            Self::Progress => return ["progress", "活性", "no progress", "任务停滞不前"],
+        };
+        match invariant {
+            Invariant::ElectionSafety => {
+                ["election_safety", "选举安全性", "two leaders in one term", "同一任期有两个领导者"]
+            }
+            Invariant::LeaderAppendOnly => {
+                ["leader_append_only", "领导者只追加", "a leader cuts its own log", "领导者截断了自己的日志"]
+            }
+            Invariant::LogMatching => [
+                "log_matching",
+                "日志匹配",
+                "two logs share an entry and differ up to it",
+                "两份日志有同一条目，此前的内容却不同",
+            ],
+            Invariant::LeaderCompleteness => {
+                ["leader_completeness", "领导者完整性", "a leader lacks a committed entry", "领导者缺少已提交的条目"]
+            }
+            Invariant::StateMachineSafety => [
+                "state_machine_safety",
+                "状态机安全性",
+                "two entries are committed at one index",
+                "同一位置提交了两个不同的条目",
+            ],
+            Invariant::ExactlyOnce => {
+                ["exactly_once", "恰好一次", "a task is recorded as done twice", "任务被两次记为完成"]
+            }
+            Invariant::Fencing => {
+                ["fencing", "防护", "an outdated attempt is recorded as done", "过时的尝试被记为完成"]
+            }
+            Invariant::PeriodOrder => {
+                ["period_order", "任期次序", "a replica holds more than it has promised", "副本持有超出其承诺的内容"]
+            }
+            Invariant::OneLease => ["one_lease", "租约唯一", "two leaders hold a lease", "两个领导者同时持有租约"],
+        }
+    }
+}

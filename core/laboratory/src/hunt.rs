@@ -1,0 +1,139 @@
+//! The random search for counterexamples: which run each seed selects, in a schedule or in a scenario of the scheduler.
+//!
+//! The first seeds take the setting as it is given, since a run in that is the best answer. Later ones vary the protocol's
+//! parameters, where the hunt is for a safety violation. A protocol with a mistake is then also tried away from the file's
+//! own system: some mistakes need a clock or other members, which only a storm has, and others an order of messages that
+//! only a walk comes upon.
+
+use super::builtin::builtins;
+use super::condition::Condition;
+use super::experiment::{Experiment, to_link};
+use super::guarantee::Guarantee;
+use super::report::Counterexample;
+use super::schedule::Schedule;
+use super::{script, setting};
+use std::ops::Range;
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
+use switchyard_scenario::{Scenario, VERSION};
+
+/// So many seeds leave the parameters alone: about half a second of either kind.
+const WALKS_AS_GIVEN: u64 = 3_000;
+const WORLDS_AS_GIVEN: u64 = 128;
+/// The mistake whose harm is a lack of progress, and the built-in that has the script and the condition for that.
+const STALLING: (&str, &str) = ("stale_ignored", "live-stuck-candidate");
+
+/// The system that is searched.
+#[derive(Clone, Copy)]
+pub(super) enum Target<'a> {
+    Schedule(&'a Experiment, &'a Schedule),
+    World(&'a Scenario),
+}
+
+pub(super) struct Hunt<'a> {
+    target: Target<'a>,
+    condition: Condition,
+    /// YAML whose keys are not to be varied; `None` where nothing is.
+    named: Option<&'a str>,
+}
+
+impl<'a> Hunt<'a> {
+    pub fn new(target: Target<'a>, condition: &str, named: Option<&'a str>) -> Result<Self, String> {
+        let condition = match target {
+            Target::Schedule(_, schedule) => schedule.condition(condition)?,
+            Target::World(scenario) => Condition::parse(condition, &scenario.names())?,
+        };
+        let is_about_safety = !matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Progress));
+        Ok(Self { target, condition, named: named.filter(|_| is_about_safety) })
+    }
+
+    pub fn run(
+        &self,
+        seeds: Range<u64>,
+        progress: &mut dyn FnMut(u64) -> bool,
+    ) -> Result<Option<Counterexample>, String> {
+        let seeds = (0..).zip(seeds).take_while(|(tried, _)| progress(*tried));
+        seeds.map(|(_, seed)| self.attempt(seed)).find_map(Result::transpose).transpose()
+    }
+
+    fn attempt(&self, seed: u64) -> Result<Option<Counterexample>, String> {
+        let (given, as_given) = match self.target {
+            Target::Schedule(_, schedule) => (Some(&schedule.control), WALKS_AS_GIVEN),
+            Target::World(it) => (it.control.as_ref().filter(|_| it.is_replicated()), WORLDS_AS_GIVEN),
+        };
+        let mut rng = Rng::stream(seed, "parameters");
+        match (self.target, given.filter(|_| seed >= as_given && self.named.is_some())) {
+            (Target::Schedule(_, schedule), None) => Ok(self.walk(schedule, schedule.clone(), seed)),
+            (Target::World(it), None) => {
+                script::counterexample(it, None, script::storm(it, seed), &self.condition, seed)
+            }
+            (_, Some(given)) if given.mistake().is_some() && seed % 4 == 3 => self.alone(given, seed, &mut rng),
+            (Target::World(it), Some(given)) if given.mistake().is_none() || seed.is_multiple_of(16) => {
+                // The script names the nodes.
+                let control = setting::varied(given, |key| key != "nodes" && self.is_free(key), &mut rng);
+                let varied = Scenario { control: Some(control), ..it.clone() };
+                script::counterexample(&varied, Some(given), script::storm(&varied, seed), &self.of_safety(), seed)
+            }
+            (Target::World(_), Some(given)) => Ok(self.varied_walk(&Schedule::of(given.clone()), seed, &mut rng)),
+            (Target::Schedule(_, schedule), Some(_)) => Ok(self.varied_walk(schedule, seed, &mut rng)),
+        }
+    }
+
+    fn is_free(&self, key: &str) -> bool {
+        let is_key = |named: &str, at: usize| named[at + key.len()..].trim_start_matches(['"', ' ']).starts_with(':');
+        // A scenario has `nodes` for its workers, too.
+        let others = usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
+        self.named.is_some_and(|named| named.match_indices(key).filter(|(at, _)| is_key(named, *at)).count() <= others)
+    }
+
+    /// Progress does rest on the parameters.
+    fn of_safety(&self) -> Condition {
+        match &self.condition {
+            Condition::AnyViolation => Condition::AnyBut(Guarantee::Progress),
+            other => other.clone(),
+        }
+    }
+
+    fn varied_walk(&self, given: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
+        let control = setting::varied(&given.control, |key| self.is_free(key), rng);
+        let learns =
+            rng.below(8) == 0 && self.is_free("learners") && control.abilities().is_some_and(|it| it.membership);
+        let varied = Schedule { control, learners: given.learners.max(learns.into()), ..given.clone() };
+        let fits = varied.control.build().nodes() + usize::from(varied.learners) <= CONTROL_NODES as usize;
+        self.walk(given, if fits { varied } else { given.clone() }, seed)
+    }
+
+    fn walk(&self, given: &Schedule, varied: Schedule, seed: u64) -> Option<Counterexample> {
+        let walked = varied.counterexample(given, &self.condition, seed)?;
+        let frame = match self.target {
+            Target::Schedule(experiment, _) => experiment.another(),
+            Target::World(_) => Experiment { version: VERSION, ..Experiment::default() },
+        };
+        let (steps_before, steps) = (walked.steps_before, walked.schedule.steps.len());
+        let text = Experiment { schedule: Some(walked.schedule), ..frame }.to_yaml();
+        let link = to_link(&text).unwrap_or_default();
+        Some(Counterexample {
+            seed,
+            steps_before,
+            steps,
+            text,
+            link,
+            on_playground: false,
+            storyboard: walked.storyboard,
+        })
+    }
+
+    /// The control plane alone, in time.
+    fn alone(&self, given: &ControlPolicy, seed: u64, rng: &mut Rng) -> Result<Option<Counterexample>, String> {
+        let stalls = given.mistake() == Some(STALLING.0) && matches!(self.condition, Condition::AnyViolation);
+        let control = setting::varied(given, |key| self.is_free(key) && (!stalls || key == "pre_vote"), rng);
+        let Some(builtin) = builtins().find(|builtin| stalls && builtin.name == STALLING.1) else {
+            let (scenario, faults) = script::alone(control, seed)?;
+            return script::counterexample(&scenario, Some(given), faults, &self.of_safety(), seed);
+        };
+        let scenario = Scenario::parse(builtin.text).map_err(|error| error.to_string())?;
+        let scenario = Scenario { control: Some(control), ..scenario };
+        let condition = Condition::parse(&builtin.condition().unwrap_or_default().en, &scenario.names())?;
+        script::counterexample(&scenario, Some(given), script::storm(&scenario, seed), &condition, seed)
+    }
+}

@@ -1,0 +1,75 @@
+//! The facts that predicates can read from replicas under chosen steps: roles, terms, logs and commits.
+
+use super::Replicas;
+use crate::condition::Condition;
+use switchyard_consensus::{Protocol as _, Role, Status};
+use switchyard_trace::predicate::{Facts, Gauge, Names, NodeState, TaskState, Who};
+
+impl Replicas {
+    pub fn names(&self) -> Names<'static> {
+        let control = self.all().iter().map(super::step::name).collect();
+        let figures =
+            Box::new(|_: &str| Err("a schedule has no metrics: ask about roles, term of, log of or commit of".into()));
+        Names { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(figures) }
+    }
+
+    pub fn meets(&self, condition: &Condition) -> bool {
+        condition.holds(self.broken.map(|(promise, _)| promise), |sentence| sentence.holds(self, self.happened))
+    }
+
+    fn status(&self, name: &str) -> Option<Status> {
+        let place = name.strip_prefix('n')?.parse::<usize>().ok()?.checked_sub(1)?;
+        Some(self.nodes.get(place)?.replica.status())
+    }
+}
+
+fn is(status: Status, state: NodeState) -> bool {
+    match state {
+        NodeState::Up => true,
+        NodeState::Leader => status.role == Role::Leader,
+        NodeState::Candidate => matches!(status.role, Role::Candidate | Role::PreCandidate),
+        NodeState::Follower => status.role == Role::Follower,
+        _ => false,
+    }
+}
+
+impl Facts for Replicas {
+    fn time(&self) -> f64 {
+        0.0
+    }
+
+    fn events(&self) -> u64 {
+        self.taken.iter().copied().map(u64::from).sum()
+    }
+
+    fn queue(&self) -> u64 {
+        0
+    }
+
+    fn count(&self, who: Who, state: Option<NodeState>) -> u64 {
+        let nodes = self.nodes.iter().filter(|_| who == Who::Control);
+        nodes.filter(|node| state.is_none_or(|state| is(node.replica.status(), state))).count() as u64
+    }
+
+    fn node(&self, name: &str, state: NodeState) -> Option<bool> {
+        Some(is(self.status(name)?, state))
+    }
+
+    fn gauge(&self, gauge: Gauge, name: &str) -> Option<f64> {
+        let status = self.status(name)?;
+        match gauge {
+            Gauge::Term => Some(status.term.0 as f64),
+            Gauge::Log => Some(status.last.0 as f64),
+            Gauge::Commit => Some(status.commit.0 as f64),
+            _ => None,
+        }
+    }
+
+    fn task(&self, _: &str, _: TaskState) -> Option<bool> {
+        None
+    }
+
+    fn figure(&self, _: &str) -> Option<f64> {
+        None
+    }
+}

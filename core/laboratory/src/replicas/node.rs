@@ -1,0 +1,158 @@
+//! The host of one replica: its disk, timers, register and clients. It checks the invariants after each handler.
+
+use super::Replicas;
+use super::record::Event;
+use crate::guarantee::Guarantee;
+use std::sync::Arc;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{
+    Alarm, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Named as _, Outbox, Protocol as _, Request,
+    RequestId, Response, Role, Status,
+};
+use switchyard_trace::predicate::Happening;
+
+type Replica = AnyReplica<u8, Register>;
+
+/// The state machine: the last number written, and its place in the log.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Register {
+    value: u8,
+    index: Index,
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Node {
+    pub replica: Replica,
+    storage: AnyStorage<u8, Register>,
+    /// Ascending.
+    pub timers: Vec<AnyTimer>,
+    register: Register,
+    /// What its clients wait for. A read has the place of the latest write that was known when it began.
+    pub writes: Vec<u8>,
+    pub reads: Vec<(RequestId, Index)>,
+}
+
+impl Node {
+    pub fn timers(&self, alarm: Alarm) -> impl Iterator<Item = AnyTimer> {
+        self.timers.iter().copied().filter(move |timer| timer.alarm() == alarm)
+    }
+}
+
+impl Replicas {
+    /// Starts the next replica, or starts one again from its disk.
+    pub(super) fn start(&mut self, id: ReplicaId) {
+        let storage = self.nodes.get(id.index()).map(|node| node.storage.clone()).unwrap_or_default();
+        let mut out = Outbox::without_notes();
+        let boot = Boot { id, params: self.params, membership: self.membership, storage: storage.clone() };
+        let mut replica = Replica::start(boot, &mut out);
+        if let Some(mistake) = self.mistake {
+            replica.break_rule(mistake);
+        }
+        let (status, register) = (replica.status(), Register::default());
+        let node =
+            Arc::new(Node { replica, storage, timers: Vec::new(), register, writes: Vec::new(), reads: Vec::new() });
+        match self.nodes.get_mut(id.index()) {
+            Some(old) => *old = node,
+            None => self.nodes.push(node),
+        }
+        self.carry_out(id, status, out);
+    }
+
+    pub(super) fn call(&mut self, id: ReplicaId, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
+        let replica = &mut Arc::make_mut(&mut self.nodes[id.index()]).replica;
+        let (before, mut out) = (replica.status(), Outbox::without_notes());
+        handler(replica, &mut out);
+        self.carry_out(id, before, out);
+    }
+
+    fn carry_out(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) {
+        self.look(id, before);
+        let mut snapshot = None;
+        for effect in out.into_effects() {
+            let node = Arc::make_mut(&mut self.nodes[id.index()]);
+            match effect {
+                Effect::Persist(write) => Replica::write(&mut node.storage, write),
+                Effect::Send { to, message } => self.send(id, to, Arc::new(message)),
+                Effect::SetTimer { timer, .. } => {
+                    if let Err(place) = node.timers.binary_search(&timer) {
+                        node.timers.insert(place, timer);
+                    }
+                }
+                Effect::CancelTimer(timer) => node.timers.retain(|set| *set != timer),
+                Effect::Apply { first, entries } => {
+                    for (place, entry) in entries.iter().enumerate() {
+                        if let Some(&command) = entry.command() {
+                            self.apply(id, Register { value: command, index: first.plus(place) });
+                        }
+                    }
+                }
+                Effect::Restore { state, .. } => node.register = state,
+                Effect::TakeSnapshot { index } => {
+                    snapshot = Some(Request::Snapshot { index, state: node.register, bytes: 1 })
+                }
+                Effect::Respond(Response::ReadAt { id: request, .. }) => self.answer(id, request, true),
+                Effect::Respond(Response::NotLeader { id: request, .. } | Response::Refused { id: request, .. }) => {
+                    self.answer(id, request, false);
+                }
+                Effect::Respond(_) | Effect::Lead { .. } | Effect::Note(_) => {}
+            }
+        }
+        if let Some(snapshot) = snapshot {
+            self.call(id, |replica, out| replica.on_request(snapshot, out));
+        }
+    }
+
+    fn apply(&mut self, id: ReplicaId, register: Register) {
+        let node = Arc::make_mut(&mut self.nodes[id.index()]);
+        node.register = register;
+        if let Some(place) = node.writes.iter().position(|value| *value == register.value) {
+            node.writes.remove(place);
+            self.floor = self.floor.max(register.index);
+            self.note(Event::WriteAnswered(register.value));
+        }
+    }
+
+    fn answer(&mut self, id: ReplicaId, request: RequestId, served: bool) {
+        let node = Arc::make_mut(&mut self.nodes[id.index()]);
+        let Some(place) = node.reads.iter().position(|(waiting, _)| *waiting == request) else { return };
+        let ((_, floor), Register { value, index }) = (node.reads.remove(place), node.register);
+        self.note(Event::ReadAnswered(request, served.then_some(value)));
+        if served {
+            self.floor = self.floor.max(index);
+            if index < floor {
+                self.breach(Guarantee::Linearizability, id);
+            }
+        }
+    }
+
+    fn look(&mut self, id: ReplicaId, before: Status) {
+        let replica = &self.nodes[id.index()].replica;
+        let (now, has_leaders) = (replica.status(), replica.has_one_past());
+        if let Err(violation) = self.checker.look(id, replica) {
+            self.breach(Guarantee::Log(violation.invariant), id);
+        }
+        let decides = now.role != Role::Follower || before.role != Role::Follower;
+        if decides {
+            self.decided = self.decided.max(now.commit);
+        } else if has_leaders && now.commit > self.decided {
+            self.breach(Guarantee::CommitConsistency, id);
+        }
+        let became = |role| now.role == role && (before.role, before.term) != (role, now.term);
+        let happenings = [
+            (became(Role::Candidate), Happening::Election),
+            (became(Role::Leader), Happening::LeaderChange),
+            (decides && now.commit > before.commit, Happening::Commit),
+        ];
+        for (_, happening) in happenings.into_iter().filter(|(happened, _)| *happened) {
+            self.happened = self.happened.and(happening.into());
+        }
+        if let Some(events) = &mut self.events {
+            events.push(Event::Changed(id, before, now, self.nodes[id.index()].replica.view().voted_for));
+        }
+    }
+
+    fn breach(&mut self, promise: Guarantee, id: ReplicaId) {
+        self.broken.get_or_insert((promise, id));
+        self.happened = self.happened.and(Happening::Violation.into());
+    }
+}

@@ -1,0 +1,182 @@
+//! The recording and the storyboard of a schedule.
+
+use super::node::{Node, Register};
+use super::step::name;
+use super::{Replicas, Step};
+use crate::guarantee::Guarantee;
+use crate::setting::{causes, describe_replica, describe_term, joined};
+use std::sync::Arc;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status};
+use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
+use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
+
+#[derive(Clone, Debug)]
+pub(super) enum Event {
+    Sent(ReplicaId, ReplicaId, Arc<AnyMessage<u8, Register>>),
+    /// By the serial number.
+    Arrived(usize),
+    /// Before and after a handler, and the vote after it.
+    Changed(ReplicaId, Status, Status, Option<ReplicaId>),
+    Restarted(ReplicaId),
+    WriteCalled(ReplicaId, u8),
+    WriteAnswered(u8),
+    ReadCalled(ReplicaId, RequestId),
+    /// Without a value it was refused.
+    ReadAnswered(RequestId, Option<u8>),
+}
+
+struct Recorder<'a> {
+    control: &'a ControlPolicy,
+    recording: Recording,
+    /// Each with its replica and its request, which is 0 for a write.
+    operations: Vec<(ReplicaId, RequestId, Operation)>,
+    at: i64,
+    /// The message that arrived last in this step.
+    cause: Option<usize>,
+}
+
+/// Takes `steps` from a start that keeps its events. A step that cannot be taken is left out, and a fact says so.
+pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
+    let lanes = replicas.all().iter().map(name).collect();
+    let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
+    let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
+    recorder.take_in(&mut replicas);
+    for (at, step) in (1..).zip(steps) {
+        (recorder.at, recorder.cause) = (at, None);
+        if !replicas.take(step) {
+            let skipped = text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
+            recorder.recording.facts.push(skipped);
+        }
+        recorder.take_in(&mut replicas);
+        if let Some((promise, id)) = replicas.broken {
+            recorder.mark(id, promise.breach(), Tone::Bad);
+            // The history shows a stale read by itself.
+            let broken = Broken { promise: promise.key(), at, text: promise.headline(Some(&name(id))) };
+            recorder.recording.broken = (promise != Guarantee::Linearizability).then_some(broken);
+            break;
+        }
+    }
+    recorder.finish(&replicas)
+}
+
+/// Each step in words, with the term and the log of every replica that it changes.
+pub(crate) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Vec<Text> {
+    let state = |(id, node): (ReplicaId, &Arc<Node>)| {
+        describe_replica(control, &name(id), &node.replica.view(), node.replica.details().as_ref(), &log(control, node))
+    };
+    let states = |replicas: &Replicas| replicas.all().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>();
+    let line = |step: &Step| {
+        let before = states(&replicas);
+        replicas.take(step);
+        joined([step.describe()].into_iter().chain(states(&replicas).into_iter().filter(|it| !before.contains(it))))
+    };
+    steps.iter().map(line).collect()
+}
+
+/// The terms of a replica's entries, and what they write.
+fn log(control: &ControlPolicy, node: &Node) -> String {
+    let entry = |index| {
+        let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
+        let term = control.numbering().label(entry.term);
+        match entry.payload {
+            Payload::Command { command, .. } => format!("{term}:x={command}"),
+            _ => term,
+        }
+    };
+    let Status { base, last, .. } = node.replica.status();
+    let snapshot = (base > Index::ZERO).then(|| format!("≤{base}"));
+    snapshot.into_iter().chain((base.0 + 1..=last.0).map(entry)).collect::<Vec<_>>().join(", ")
+}
+
+impl Recorder<'_> {
+    fn take_in(&mut self, replicas: &mut Replicas) {
+        let at = self.at;
+        for event in replicas.events.iter_mut().flat_map(std::mem::take) {
+            match event {
+                Event::Sent(from, to, message) => {
+                    let (from, to, label) = (from.index(), to.index(), message.name().name().to_owned());
+                    self.recording.messages.push(Message { from, to, sent: at, arrived: None, label });
+                }
+                Event::Arrived(serial) => {
+                    (self.recording.messages[serial].arrived, self.cause) = (Some(at), Some(serial))
+                }
+                Event::Changed(id, before, now, _) => self.changed(id, before, now),
+                Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Tone::Fault),
+                Event::WriteCalled(id, value) => {
+                    self.mark(id, text!("write {value}", "写入 {value}"), Tone::Plain);
+                    self.call(id, RequestId(0), "write", Action::Write(Value::Int(value.into())));
+                }
+                Event::ReadCalled(id, request) => {
+                    self.mark(id, text!("read", "读取"), Tone::Plain);
+                    self.call(id, request, "read", Action::Read);
+                }
+                Event::WriteAnswered(value) => {
+                    let write = Action::Write(Value::Int(value.into()));
+                    self.answer(|_, operation| operation.action == write, Outcome::Ok(Value::Nil));
+                }
+                Event::ReadAnswered(request, value) => {
+                    let outcome = value.map_or(Outcome::Failed, |value| Outcome::Ok(Value::Int(value.into())));
+                    if let Some((id, value)) = self.answer(|asked, _| asked == request, outcome).zip(value) {
+                        self.mark(id, text!("answers {value}", "答复 {value}"), Tone::Plain);
+                    }
+                }
+            }
+        }
+    }
+
+    fn changed(&mut self, id: ReplicaId, before: Status, now: Status) {
+        let Text { en, zh } = describe_term(self.control, now.term);
+        match now.role {
+            role if (role, now.term) == (before.role, before.term) => {}
+            Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Tone::Good),
+            Role::Candidate => self.mark(id, text!("campaigns, {en}", "竞选，{zh}"), Tone::Plain),
+            Role::Follower if before.role == Role::Leader => self.mark(id, text!("steps down", "卸任"), Tone::Plain),
+            Role::Follower | Role::PreCandidate => {}
+        }
+        let commit = now.commit;
+        if commit > before.commit {
+            self.mark(id, text!("commits entry {commit}", "提交条目 {commit}"), Tone::Good);
+        }
+    }
+
+    fn mark(&mut self, id: ReplicaId, text: Text, tone: Tone) {
+        self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone });
+        self.recording.causes.push(self.cause);
+    }
+
+    /// Each operation has a client of its own: an earlier one may still be waiting.
+    fn call(&mut self, id: ReplicaId, request: RequestId, name: &'static str, action: Action) {
+        let (client, key, place) = (self.operations.len(), Value::Text("x".to_owned()), Place::default());
+        let (outcome, called) = (Outcome::Unknown, self.at);
+        let operation = Operation { client, name, key, action, outcome, called, answered: None, place };
+        self.operations.push((id, request, operation));
+    }
+
+    fn answer(&mut self, is_it: impl Fn(RequestId, &Operation) -> bool, outcome: Outcome) -> Option<ReplicaId> {
+        let (id, _, operation) = self.operations.iter_mut().find(|(_, request, it)| is_it(*request, it))?;
+        (operation.outcome, operation.answered) = (outcome, Some(self.at));
+        Some(*id)
+    }
+
+    fn finish(mut self, replicas: &Replicas) -> Recording {
+        for (id, node) in replicas.all().iter().zip(&replicas.nodes) {
+            let status = node.replica.status();
+            let log = log(self.control, node);
+            let (Text { en, zh }, commit, id) = (describe_term(self.control, status.term), status.commit, name(id));
+            let fact = text!(
+                "{id} ends in {en} with the log [{log}], {commit} committed.",
+                "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。"
+            );
+            self.recording.facts.push(fact);
+        }
+        if let Some((broken, _)) = replicas.broken {
+            self.recording.facts.extend(causes(self.control, Some(broken)));
+        }
+        let operations: Vec<_> = self.operations.into_iter().map(|(.., operation)| operation).collect();
+        let clients = (1..=operations.len()).map(|number| Value::Text(format!("c{number}"))).collect();
+        let has_reads = operations.iter().any(|operation| operation.action == Action::Read);
+        let history = History { model: Model::Register, initial: Value::Int(0), clients, operations, decimals: 0 };
+        Recording { history: has_reads.then_some(history), ..self.recording }
+    }
+}

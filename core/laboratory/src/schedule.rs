@@ -1,0 +1,297 @@
+//! Schedules: a protocol's replicas and the steps that they take, and the searches through other steps.
+
+use super::condition::{Condition, any_violation};
+use super::guarantee::Guarantee;
+use super::replicas::{Replicas, Step, etcd_trace, record, storyboard};
+use super::setting;
+use super::walk::{replay, shorten, walk};
+use serde::{Deserialize, Serialize};
+use switchyard_base::hint::{hint, short};
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{CONTROL_NODES, ControlPolicy, Invariant, messages, profile};
+use switchyard_diagram::{Chance, Recording, Text, text};
+use switchyard_explore::{Expect, Model, Property, fingerprint};
+use switchyard_scenario::Problem;
+use switchyard_scenario::is_default;
+
+const STEPS_MAX: usize = 200;
+const PROPERTIES_MAX: usize = 16;
+/// The steps of one walk of a hunt.
+const WALK: usize = 40;
+/// The steps that a future has beyond the length of the run.
+const SLACK: usize = 5;
+
+/// Replicas without a clock, and what happens to them in which order.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Schedule {
+    /// The protocol, as in a scenario of the scheduler. Its times mean nothing here.
+    pub control: ControlPolicy,
+    /// Further replicas, which get the log without a vote.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub learners: u8,
+    /// What happens. Searches leave them aside and begin at the start.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub steps: Vec<Step>,
+    /// What keeps an exploration finite.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub at_most: Budget,
+    /// Sentences that an exploration expects of every state.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub always: Vec<String>,
+    /// Of at least one state.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub sometimes: Vec<String>,
+    /// Of some state on every path.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub eventually: Vec<String>,
+}
+
+/// How many steps of each kind one path of an exploration may have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Budget {
+    campaigns: u8,
+    timeouts: u8,
+    heartbeats: u8,
+    timers: u8,
+    writes: u8,
+    reads: u8,
+    restarts: u8,
+    duplicates: u8,
+}
+
+impl Default for Budget {
+    fn default() -> Self {
+        Self { campaigns: 2, timeouts: 0, heartbeats: 0, timers: 0, writes: 0, reads: 0, restarts: 0, duplicates: 0 }
+    }
+}
+
+impl Budget {
+    /// In the order of [`Step::verb`]; none for the kinds that move messages.
+    fn by_verb(self) -> [Option<u8>; Step::KINDS] {
+        let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates } = self;
+        let mut all = [None; Step::KINDS];
+        all[..7].copy_from_slice(&[campaigns, timeouts, heartbeats, timers, writes, reads, restarts].map(Some));
+        all[9] = Some(duplicates);
+        all
+    }
+}
+
+/// A walk that meets a hunt's condition, shortened.
+pub(super) struct Walked {
+    pub schedule: Schedule,
+    pub steps_before: usize,
+    pub storyboard: Vec<Text>,
+}
+
+impl Schedule {
+    pub(super) fn of(control: ControlPolicy) -> Self {
+        let (always, sometimes, eventually) = Default::default();
+        Self { control, learners: 0, steps: Vec::new(), at_most: Budget::default(), always, sometimes, eventually }
+    }
+
+    pub(super) fn check(&self) -> Result<(), Problem> {
+        let wrong = |path: &str, message: String| Err(Problem { path: format!("schedule.{path}"), message });
+        let plan = self.control.build();
+        let Some(abilities) = self.control.abilities() else {
+            return wrong("control", "expected a protocol, such as raft".to_owned());
+        };
+        if let Err((key, message)) = plan.check() {
+            return wrong(&format!("control.{}.{key}", self.control.key()), message);
+        }
+        if self.learners > 0 && !abilities.membership {
+            return wrong("learners", "this protocol has no learners".to_owned());
+        }
+        if plan.nodes() + usize::from(self.learners) > CONTROL_NODES as usize {
+            return wrong("learners", format!("expected at most {CONTROL_NODES} replicas in all"));
+        }
+        if self.steps.len() > STEPS_MAX {
+            return wrong("steps", format!("expected at most {STEPS_MAX}"));
+        }
+        self.check_messages()?;
+        let names = self.start(false).names();
+        for (key, _, sentences) in self.sentences() {
+            if sentences.len() > PROPERTIES_MAX {
+                return wrong(key, format!("expected at most {PROPERTIES_MAX}"));
+            }
+            for (place, sentence) in sentences.iter().enumerate() {
+                if let Err(message) = Condition::parse(sentence, &names) {
+                    return wrong(&format!("{key}.{place}"), message);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn check_messages(&self) -> Result<(), Problem> {
+        let known: Vec<_> = messages(&self.control).collect();
+        for (place, step) in self.steps.iter().enumerate() {
+            if let Step::Deliver(pick) | Step::Exchange(pick) | Step::Duplicate(pick) = step
+                && !known.contains(&&*pick.kind)
+            {
+                let (key, kind, all) = (self.control.key(), short(&pick.kind), known.join(", "));
+                let message =
+                    format!("{key} has no message {kind:?}: expected one of {all}{}", hint(&pick.kind, &known));
+                return Err(Problem { path: format!("schedule.steps.{place}"), message });
+            }
+        }
+        Ok(())
+    }
+
+    fn sentences(&self) -> [(&'static str, Expect, &[String]); 3] {
+        [
+            ("always", Expect::Always, &self.always),
+            ("sometimes", Expect::Sometimes, &self.sometimes),
+            ("eventually", Expect::Eventually, &self.eventually),
+        ]
+    }
+
+    fn start(&self, recorded: bool) -> Replicas {
+        Replicas::new(&self.control, self.learners.into(), recorded)
+    }
+
+    fn promises(&self) -> impl Iterator<Item = Guarantee> {
+        let own = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
+        let of_tasks = [Invariant::ExactlyOnce, Invariant::Fencing];
+        let common = Invariant::COMMON.into_iter().filter(move |it| !of_tasks.contains(it));
+        common
+            .chain(own.iter().copied())
+            .map(Guarantee::Log)
+            .chain([Guarantee::CommitConsistency, Guarantee::Linearizability])
+    }
+
+    pub(super) fn conditions(&self) -> Vec<Text> {
+        let breaches = self.promises().map(Guarantee::breach);
+        [any_violation()].into_iter().chain(breaches).chain([text!("two leaders", "同时有两个领导者")]).collect()
+    }
+
+    pub(super) fn recording(&self) -> Recording {
+        record(self.start(true), &self.control, &self.steps)
+    }
+
+    pub(super) fn etcd_trace(&self) -> Option<String> {
+        (self.control.key() == "raft").then(|| etcd_trace(self.start(true), &self.steps))
+    }
+
+    pub(super) fn condition(&self, text: &str) -> Result<Condition, String> {
+        Condition::parse(text, &self.start(false).names())
+    }
+
+    /// The walk of a seed, if it meets `condition`: shortened, and with the parameters of `given` wherever those do.
+    pub(super) fn counterexample(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<Walked> {
+        let promised = Condition::AnyBut(Guarantee::Linearizability);
+        let is_lax = matches!(condition, Condition::AnyViolation) && setting::reads_locally(&self.control);
+        let condition = if is_lax { &promised } else { condition };
+        let steps = walk(self.start(false), condition, WALK, &mut Rng::stream(seed, "walk"))?;
+        let (steps_before, steps) = (steps.len(), shorten(&self.start(false), steps, condition));
+        let end = |schedule: &Self| replay(&schedule.start(false), &steps, condition);
+        if end(&Self { learners: given.learners, ..self.clone() }).is_some() {
+            self.learners = given.learners;
+        }
+        let mut holds = |control: &ControlPolicy| end(&Self { control: control.clone(), ..self.clone() }).is_some();
+        self.control = setting::needed(&given.control, self.control.clone(), &mut holds);
+        self.steps = shorten(&self.start(false), steps, condition);
+        let broken = replay(&self.start(false), &self.steps, condition)?.0.broken.map(|(promise, _)| promise);
+        let learners = (self.learners != given.learners).then(|| format!("learners: {}", self.learners));
+        let changes = setting::changes(&given.control, &self.control, learners);
+        let verdict = [condition.met(broken)].into_iter().chain(setting::causes(&self.control, broken)).chain(changes);
+        let mut storyboard = storyboard(self.start(false), &self.control, &self.steps);
+        storyboard.push(setting::joined(verdict));
+        Some(Walked { schedule: self, steps_before, storyboard })
+    }
+
+    /// After each step, random walks that are a little longer than what is left of the run.
+    pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
+        let mut past = self.start(false);
+        let parsed = Condition::parse(condition, &past.names())?;
+        let (_, length) = replay(&past, &self.steps, &parsed).ok_or_else(|| super::never(condition))?;
+        let chance = |taken: usize| {
+            let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| past.take(step));
+            let left = (length - taken + SLACK).min(WALK);
+            let goes_wrong = |sample: &u32| {
+                walk(past.clone(), &parsed, left, &mut Rng::stream((*sample).into(), "future")).is_some()
+            };
+            let hits = (0..samples).filter(goes_wrong).count() as u32;
+            Chance { at: taken as i64, hits, samples, causes: last.map(Step::describe).into_iter().collect() }
+        };
+        Ok((0..=length).map(chance).collect())
+    }
+
+    pub(super) fn space(&self) -> Result<Space, String> {
+        let start = self.start(false);
+        let mut properties: Vec<_> = self.promises().map(|it| (it.name(), Expect::Always, Test::Kept(it))).collect();
+        let mut own = vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
+        for (_, expect, sentences) in self.sentences() {
+            own.extend(sentences.iter().map(|sentence| (Text::same(sentence), expect, sentence.as_str())));
+        }
+        for (name, expect, sentence) in own {
+            properties.push((name, expect, Test::Meets(Condition::parse(sentence, &start.names())?)));
+        }
+        if self.at_most.writes > 0 {
+            properties.push((text!("a write is answered", "写入得到答复"), Expect::Sometimes, Test::Written));
+        }
+        Ok(Space { start, budget: self.at_most.by_verb(), properties })
+    }
+}
+
+enum Test {
+    Kept(Guarantee),
+    Meets(Condition),
+    Written,
+}
+
+/// All orders of a schedule's replicas within its budget.
+pub(super) struct Space {
+    start: Replicas,
+    budget: [Option<u8>; Step::KINDS],
+    properties: Vec<(Text, Expect, Test)>,
+}
+
+impl Space {
+    pub fn names(&self) -> Vec<Text> {
+        self.properties.iter().map(|(name, ..)| name.clone()).collect()
+    }
+}
+
+impl Model for Space {
+    type State = Replicas;
+    type Step = Step;
+
+    fn start(&self) -> Replicas {
+        self.start.clone()
+    }
+
+    fn steps(&self, state: &Replicas, steps: &mut Vec<Step>) {
+        state.steps(steps);
+        steps.retain(|step| self.budget[step.verb()].is_none_or(|most| state.taken[step.verb()] < most));
+    }
+
+    fn next(&self, state: &Replicas, step: &Step) -> Option<Replicas> {
+        let mut next = state.clone();
+        next.take(step).then_some(next)
+    }
+
+    /// What is left of the budget decides what can follow, and what just happened whether a sentence holds.
+    fn fingerprint(&self, state: &Replicas) -> u64 {
+        let used: [u8; Step::KINDS] = std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.taken[verb]));
+        let met = self.properties.iter().fold(0_u64, |bits, (.., test)| match test {
+            Test::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
+            Test::Kept(_) | Test::Written => bits,
+        });
+        fingerprint(&(state, used, met))
+    }
+
+    fn properties(&self) -> Vec<Property> {
+        let name = |test: &Test| if let Test::Kept(promise) = test { promise.key() } else { "sentence" };
+        self.properties.iter().map(|(_, expect, test)| Property { name: name(test), expect: *expect }).collect()
+    }
+
+    fn holds(&self, property: usize, state: &Replicas) -> bool {
+        match &self.properties[property].2 {
+            Test::Kept(promise) => state.broken.is_none_or(|(broken, _)| broken != *promise),
+            Test::Meets(condition) => state.meets(condition),
+            Test::Written => state.has_answered_a_write(),
+        }
+    }
+}

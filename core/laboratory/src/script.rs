@@ -1,0 +1,300 @@
+//! Searches through a scenario of the scheduler: other seeds, and storms on top of its own script.
+
+mod storyboard;
+
+use super::condition::{Condition, any_violation};
+use super::guarantee::Guarantee;
+use super::report::Counterexample;
+use super::setting::{self, joined};
+use super::shrink::shrink;
+use super::storm::{AGAINST_CLIENTS, AGAINST_MEMBERS, AGAINST_SAFETY, AGAINST_WORKERS, Storm};
+use std::collections::{BTreeMap, BTreeSet};
+use storyboard::{describe, storyboard, timed};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::order::sort_by_key;
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{ControlPolicy, Invariant};
+use switchyard_diagram::{Chance, Text, text};
+use switchyard_scenario::{Input, Scenario, Step};
+use switchyard_session::export::drifts_too_far;
+use switchyard_session::link;
+use switchyard_trace::predicate::{Facts as _, Happened, Predicate};
+use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_world::swarm;
+use switchyard_world::world::World;
+
+/// Where a run of a search ends at the latest.
+const STEPS_MAX: u64 = 2_000_000;
+/// A metric takes a whole view of the world, so a sentence with one is tried after so many steps, and at the end.
+const FIGURE_EVERY: u64 = 128;
+/// Progress takes a look at every unfinished task, and is checked after so many steps, and at the end.
+const PROGRESS_EVERY: u64 = 4_096;
+/// Where storms end in a run that has no `until`.
+const STORMS_END: Time = Time(10_000_000);
+/// Moments of a curve, besides those of the script.
+const MOMENTS: u64 = 20;
+
+pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
+    let of_tasks = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
+    let of_tasks = of_tasks.into_iter().chain([Guarantee::Progress.breach()]);
+    let breaches = [Guarantee::Log(Invariant::ElectionSafety), Guarantee::Linearizability];
+    let of_replicas = [any_violation(), text!("two leaders", "同时有两个领导者")];
+    let of_replicas =
+        of_replicas.into_iter().chain(breaches.map(Guarantee::breach)).filter(|_| scenario.is_replicated());
+    of_replicas.chain(of_tasks.filter(|_| !scenario.nodes.is_empty())).collect()
+}
+
+/// The run of a seed under `faults`, if it meets `condition`: shrunk, and with the parameters of `given` wherever those do.
+pub(super) fn counterexample(
+    scenario: &Scenario,
+    given: Option<&ControlPolicy>,
+    mut faults: Vec<Step>,
+    condition: &Condition,
+    seed: u64,
+) -> Result<Option<Counterexample>, String> {
+    let under = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
+    let run = under(&faults);
+    if is_cleared(&run, condition) {
+        return Ok(None);
+    }
+    let Some(mut last) = first_hit(&run, condition)? else { return Ok(None) };
+    faults.retain(|step| step.at <= last.at);
+    let steps_before = faults.len();
+    let mut holds = |run: &Scenario| first_hit(run, condition).ok().flatten().map(|hit| last = hit).is_some();
+    let faults = shrink(faults, &mut |faults| holds(&under(faults)));
+    // Claims and lanes belong to the run that the scenario's author meant.
+    let mut found = Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..under(&faults) };
+    if let Some((given, varied)) = given.zip(found.control.clone()) {
+        let mut holds = |control: &ControlPolicy| {
+            let run = Scenario { control: Some(control.clone()), ..found.clone() };
+            (!drifts_too_far(&run) || drifts_too_far(&found)) && holds(&run)
+        };
+        found.control = Some(setting::needed(given, varied, &mut holds));
+    }
+    let causes = found.control.iter().flat_map(|control| setting::causes(control, last.broken));
+    let changes = given.zip(found.control.as_ref()).and_then(|(given, found)| setting::changes(given, found, None));
+    let drift = (last.broken.is_some() && drifts_too_far(&found)).then(|| {
+        text!(
+            "The run leaves the protocol's assumptions: a clock drifts further than the lease allows for.",
+            "这次运行超出了协议的假设：时钟的漂移大于租约所容许的范围。"
+        )
+    });
+    let verdict = [timed(last.at, &condition.met(last.broken))].into_iter().chain(causes).chain(changes).chain(drift);
+    let storyboard =
+        storyboard(&found, faults.iter().map(|it| (it.at, describe(it))).chain([(last.at, joined(verdict))]))?;
+    let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));
+    Ok(Some(Counterexample { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
+}
+
+/// The control plane alone, with the faults of a seed. They come as often as messages from the start.
+pub(super) fn alone(control: ControlPolicy, seed: u64) -> Result<(Scenario, Vec<Step>), String> {
+    const BARE: &str = "{version: 1, until: 1s, control: raft, nodes: [], network: {latency: {fixed: 5ms}}}";
+    let abilities = control.abilities().unwrap_or_default();
+    let scenario = Scenario { control: Some(control), ..Scenario::parse(BARE).map_err(|error| error.to_string())? };
+    let mut rng = Rng::stream(seed, "storm");
+    let kinds = if abilities.membership && rng.below(4) == 0 { &AGAINST_MEMBERS[..] } else { &AGAINST_SAFETY };
+    let storm = Storm::new(rng, scenario.names().control, Time::ZERO, Duration::from_millis(5));
+    let (mut steps, end) = storm.blow(kinds, Storm::write, 40);
+    steps.retain(|step| step.input.is_supported(abilities).is_ok());
+    keep_clocks_within_allowance(&scenario, &mut steps);
+    Ok((Scenario { until: Some(end + Duration::from_millis(400)), ..scenario }, steps))
+}
+
+/// A lease is safe only among clocks that are about right, so a run with others shows nothing about the protocol.
+fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
+    let Some(allowed) = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm()) else {
+        return;
+    };
+    // At the very edge, rounding to microseconds would decide.
+    let permille = f64::from((allowed / 1_000).saturating_sub(1));
+    for step in steps {
+        if let Input::Drift { rate, .. } = &mut step.input {
+            *rate = rate.max((1_000.0 - permille) / 1_000.0).min((1_000.0 + permille) / 1_000.0);
+        }
+    }
+}
+
+/// The faults of a seed. They lie in the first half of the run, so that what still goes wrong later is the system's doing.
+pub(super) fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
+    let mut rng = Rng::stream(seed, "hunt");
+    let mut names = scenario.names();
+    // A fault of a worker that has yet to join, or has left, is an error.
+    let leaves =
+        |name: &String| scenario.script.iter().any(|step| matches!(&step.input, Input::RemoveNode(it) if it == name));
+    names.workers = scenario.node_names().into_iter().filter(|name| !leaves(name)).collect();
+    let end = scenario.until.map_or(STORMS_END, |until| Time(until.0 / 2));
+    let start = Time(rng.below(end.0 / 1_000 + 1) * 1_000 * rng.below(2));
+    let hop = scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
+    let turns = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
+    let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
+    let mut steps = match abilities.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
+        Some(abilities) => {
+            let kinds = [&AGAINST_SAFETY[..], &AGAINST_CLIENTS].concat();
+            let (steps, _) = Storm::new(rng, names.control, start, hop).blow(&kinds, Storm::write, turns);
+            // The members are a part of the setting: a storm changes them only where the scenario does.
+            let is_change = |step: &Step| matches!(step.input, Input::SetReplicas { .. });
+            let may_change = abilities.membership && scenario.script.iter().any(is_change);
+            steps.into_iter().filter(|step| may_change || !is_change(step)).collect()
+        }
+        None if names.workers.is_empty() => Vec::new(),
+        None => {
+            let hop = Duration(end.0 / 400).max(hop);
+            Storm::new(rng, names.workers, start, hop).blow(&AGAINST_WORKERS, Storm::reboot, turns / 2).0
+        }
+    };
+    steps.retain(|step| step.at < end);
+    keep_clocks_within_allowance(scenario, &mut steps);
+    sort_by_key(&mut steps, |step| (step.at.0, 0));
+    steps
+}
+
+#[derive(Clone, Copy)]
+struct Hit {
+    at: Time,
+    broken: Option<Guarantee>,
+}
+
+/// What the events of one step were.
+#[derive(Default)]
+struct Seen {
+    happened: Happened,
+    read: bool,
+}
+
+impl Sink for Seen {
+    fn emit(&mut self, event: Event, _: &[Candidate]) {
+        self.happened = self.happened.and(Happened::of(&event));
+        self.read |= matches!(event.kind, EventKind::ReadAnswered { .. });
+    }
+}
+
+/// True when a run without a trace, and without a look at every step, shows that the condition never holds. A violation of the
+/// log stays once it is there, and progress is checked at the same steps as in [`run_to_hit`]. The steps differ only once
+/// a link is dead for good, and progress is not promised then.
+fn is_cleared(scenario: &Scenario, condition: &Condition) -> bool {
+    let names_event = |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
+    let needs_trace = matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Linearizability));
+    if needs_trace || scenario.script.iter().any(names_event) || !scenario.alarms.is_empty() || scenario.has_script() {
+        return false;
+    }
+    let Ok(mut world) = World::new(scenario) else { return false };
+    world.skip_futile_retransmissions();
+    for _ in 0..STEPS_MAX.div_ceil(PROGRESS_EVERY) {
+        let ended = world.run_some(Time::NEVER, PROGRESS_EVERY, &mut ());
+        if world.broken().is_some() || is_stalled(&world, condition) {
+            return false;
+        }
+        if ended {
+            break;
+        }
+    }
+    true
+}
+
+/// False where the condition does not ask for progress.
+fn is_stalled(world: &World, condition: &Condition) -> bool {
+    matches!(condition, Condition::AnyViolation | Condition::Violation(Guarantee::Progress))
+        && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken)
+}
+
+fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, String> {
+    let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
+    let hit = run_to_hit(&mut world, condition, Time::NEVER);
+    world.check_scripts().map(|()| hit).map_err(|problem| problem.to_string())
+}
+
+fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<Hit> {
+    let is_costly = matches!(condition, Condition::Sentence(sentence) if sentence.has_figure());
+    let wants_reads = matches!(condition, Condition::Violation(Guarantee::Linearizability));
+    for step in 1..=STEPS_MAX {
+        let mut seen = Seen::default();
+        let ended = world.run_some(until, 1, &mut seen);
+        let is_stale = wants_reads && seen.read && world.figure("control.stale_reads") > Some(0.0);
+        let broken = world.broken().map(|it| Guarantee::Log(it.invariant));
+        let is_stalled = (ended || step % PROGRESS_EVERY == 0) && is_stalled(world, condition);
+        let broken =
+            is_stale.then_some(Guarantee::Linearizability).or(broken).or(is_stalled.then_some(Guarantee::Progress));
+        let is_due = !is_costly || ended || step % FIGURE_EVERY == 0;
+        if condition.holds(broken, |sentence: &Predicate| is_due && sentence.holds(world, seen.happened)) {
+            return Some(Hit { at: world.now(), broken });
+        }
+        if ended {
+            break;
+        }
+    }
+    None
+}
+
+/// From each moment before the condition holds, futures with other seeds and without the rest of the script.
+pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
+    let names = scenario.names();
+    let parsed = Condition::parse(condition, &names)?;
+    let mut script = [scenario.script.clone(), swarm::steps(scenario, &names.control, &names.workers)].concat();
+    sort_by_key(&mut script, |step| (step.at.0, 0));
+    let up_to = |at| {
+        let script = script.iter().filter(|step| step.at <= at).cloned().collect();
+        Scenario { script, faults: None, ..scenario.clone() }
+    };
+    let hit = first_hit(&up_to(Time::NEVER), &parsed)?.ok_or_else(|| super::never(condition))?;
+    let horizon = hit.at + Duration(hit.at.0 / 4);
+    let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(MOMENTS as usize);
+    let even = (0..=MOMENTS).map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(MOMENTS)) as u64));
+    let moments: BTreeSet<_> = even.chain(scripted).collect();
+    let mut before = None;
+    let chance = |at: Time| {
+        let mut past = World::new(&up_to(at)).map_err(|problem| problem.to_string())?;
+        past.await_input(true);
+        let happened = run_to_hit(&mut past, &parsed, at).is_some() || at == hit.at;
+        let goes_wrong = |sample: &u32| {
+            let mut future = past.clone();
+            future.reseed(u64::from(*sample));
+            run_to_hit(&mut future, &parsed, horizon).is_some()
+        };
+        let hits = if happened { samples } else { (0..samples).filter(goes_wrong).count() as u32 };
+        let since = before.replace(at);
+        let causes =
+            script.iter().filter(|step| Some(step.at) > since && step.at <= at).take(8).map(describe).collect();
+        Ok(Chance { at: at.0 as i64, hits, samples, causes })
+    };
+    moments.into_iter().map(chance).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_session::builtin;
+    use switchyard_world::view::View;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_storm_over_members_that_change_is_a_valid_script() {
+        let scenario = builtin::scenario("growing").unwrap();
+        assert_eq!(scenario.names().control, ["n1", "n2", "n3", "n4", "n5"]);
+        for seed in 0..200 {
+            let script = [scenario.script.clone(), storm(&scenario, seed)].concat();
+            assert_eq!(Scenario { script, ..scenario.clone() }.check(), Ok(()), "seed {seed}");
+        }
+    }
+
+    #[test]
+    fn a_run_without_futile_retransmissions_has_fewer_steps_and_the_same_outcome() {
+        let mut shorter = 0;
+        for key in ["leader-crash", "partition", "rolling-update", "crash-and-recovery"] {
+            let scenario = builtin::scenario(key).unwrap();
+            for seed in 0..24 {
+                let script = [scenario.script.clone(), storm(&scenario, seed)].concat();
+                let mut whole = World::new(&Scenario { seed, script, ..scenario.clone() }).unwrap();
+                let mut short = whole.clone();
+                short.skip_futile_retransmissions();
+                let outcome = |world: &mut World| {
+                    world.run(Time::NEVER, &mut ());
+                    (View { messages: Vec::new(), ..world.view() }, world.progress())
+                };
+                assert!(outcome(&mut whole) == outcome(&mut short), "{key}, seed {seed}");
+                shorter += u32::from(short.steps() < whole.steps());
+            }
+        }
+        assert!(shorter >= 5, "{shorter}");
+    }
+}

@@ -1,0 +1,132 @@
+//! A protocol's parameters in a hunt: which are varied, and what a verdict has to say about them.
+//!
+//! Pre-votes, stickiness and large batches make the orders rare in which mistakes show. Safety must not rest on any of them,
+//! so a hunt is free to change them.
+
+use super::guarantee::Guarantee;
+use switchyard_base::clock::Duration;
+use switchyard_base::policy::{ParamKind, Value};
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{ControlPolicy, Datum, Details, ReplicaView, Role, Term, profile};
+use switchyard_diagram::{Text, text};
+
+/// A parameter, another value, and in how many of 8 runs it is set. Of two lines for one parameter, the later counts.
+const VARIED: [(&str, Value, u64); 13] = [
+    ("nodes", Value::Integer(4), 2),
+    ("nodes", Value::Integer(5), 2),
+    ("pre_vote", Value::Flag(false), 7),
+    ("leader_stickiness", Value::Flag(false), 7),
+    ("append_entries_max", Value::Integer(1), 5),
+    ("fast_backtracking", Value::Flag(false), 1),
+    ("pipelining", Value::Flag(false), 1),
+    ("snapshot_entries", Value::Integer(2), 2),
+    ("window", Value::Integer(1), 1),
+    ("disk", Value::Flag(true), 4),
+    ("sync", Value::Duration(Duration::from_millis(3)), 2),
+    ("lease", Value::Duration(Duration::from_millis(60)), 7),
+    ("drift", Value::Real(0.25), 7),
+];
+
+/// `given` with other values for some of the parameters that are free.
+pub(super) fn varied(given: &ControlPolicy, is_free: impl Fn(&str) -> bool, rng: &mut Rng) -> ControlPolicy {
+    let mut control = given.clone();
+    for (key, value, eighths) in VARIED {
+        if rng.below(8) < eighths && given.entry().params.iter().any(|param| param.key == key) && is_free(key) {
+            control = control.with(key, value);
+        }
+    }
+    if control.build().check().is_ok() { control } else { given.clone() }
+}
+
+/// `found` with every parameter as in `given` whose other value `holds` does without.
+pub(super) fn needed(
+    given: &ControlPolicy,
+    mut found: ControlPolicy,
+    holds: &mut dyn FnMut(&ControlPolicy) -> bool,
+) -> ControlPolicy {
+    for (param, value) in given.entry().params.iter().zip(&given.values().0) {
+        let back = found.clone().with(param.key, value.clone());
+        if back != found && back.build().check().is_ok() && holds(&back) {
+            found = back;
+        }
+    }
+    found
+}
+
+/// True for a protocol that answers reads at once, and so does not guarantee that they are fresh.
+pub(super) fn reads_locally(control: &ControlPolicy) -> bool {
+    control.entry().params.iter().zip(&control.values().0).any(|(param, value)| match (param.kind, value) {
+        (ParamKind::Choice { options, .. }, Value::Choice(place)) => param.key == "reads" && options[*place] == "local",
+        _ => false,
+    })
+}
+
+pub(super) fn local_reads() -> Text {
+    text!(
+        "With reads: local a replica answers at once, as in ZooKeeper, and the protocol does not guarantee a fresh value.",
+        "在 reads: local 下副本立即作答（ZooKeeper 即是如此），协议并不保证读到最新的值。"
+    )
+}
+
+/// Why a protocol does not keep `broken`, as far as its parameters say.
+pub(super) fn causes(control: &ControlPolicy, broken: Option<Guarantee>) -> Vec<Text> {
+    let rules = profile(control.key()).map_or(&[][..], |profile| profile.mistakes);
+    let rule = rules.iter().find(|rule| Some(rule.key) == control.mistake()).map(|rule| {
+        let (key, question) = (rule.key, rule.question);
+        text!("The rule that is broken on purpose: {key} ({question})", "被故意打破的规则：{key}。")
+    });
+    let is_allowed = broken == Some(Guarantee::Linearizability) && reads_locally(control);
+    rule.into_iter().chain(is_allowed.then(local_reads)).collect()
+}
+
+/// A sentence with the parameters in which `found` differs from `given`, and with `more`.
+pub(super) fn changes(given: &ControlPolicy, found: &ControlPolicy, more: Option<String>) -> Option<Text> {
+    let values = given.entry().params.iter().zip(given.values().0.iter().zip(&found.values().0));
+    let changed = values.filter(|(_, (given, found))| given != found).map(|(param, (_, value))| {
+        format!("{}: {}", param.key, serde_json::to_string(value).unwrap_or_default().trim_matches('"'))
+    });
+    let all = changed.chain(more).collect::<Vec<_>>().join(", ");
+    (!all.is_empty()).then(|| text!("The hunt has set {all}.", "搜索改动了参数：{all}。"))
+}
+
+/// Sentences in a row.
+pub(super) fn joined(sentences: impl IntoIterator<Item = Text>) -> Text {
+    let (en, zh): (Vec<_>, Vec<_>) = sentences.into_iter().map(|Text { en, zh }| (en, zh)).unzip();
+    Text { en: en.join(" "), zh: zh.concat() }
+}
+
+/// A replica's role, term, log and commit index. Paxos logs only chosen values, so its acceptor's ballots are added.
+pub(super) fn describe_replica(
+    control: &ControlPolicy,
+    name: &str,
+    replica: &ReplicaView,
+    details: Option<&Details>,
+    log: &str,
+) -> Text {
+    let (Text { en, zh }, commit) = (describe_term(control, replica.current_term), replica.commit_index);
+    let (role, zh_role) = match replica.role {
+        Role::Leader => ("leader", "领导者"),
+        Role::Candidate => ("candidate", "候选者"),
+        Role::PreCandidate => ("pre-candidate", "预候选者"),
+        Role::Follower => ("follower", "跟随者"),
+    };
+    let acceptor = details.filter(|_| control.key() == "paxos").into_iter().flat_map(|details| &details.durable);
+    let ballots = acceptor.filter_map(|(field, ballot)| match ballot {
+        Datum::Text(ballot) if ballot != "0" => Some(format!(", {field} {ballot}")),
+        _ => None,
+    });
+    let ballots: String = ballots.collect();
+    text!(
+        "{name}: {role}, {en}{ballots}, log [{log}], {commit} committed.",
+        "{name}：{zh_role}，{zh}{ballots}，日志 [{log}]，已提交 {commit} 条。"
+    )
+}
+
+/// A term under its protocol's name for it, such as `ballot 1.3`.
+pub(super) fn describe_term(control: &ControlPolicy, term: Term) -> Text {
+    let en = profile(control.key()).map_or("term", |profile| profile.rosetta[0]);
+    let words = [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
+    let zh = words.iter().find(|(known, _)| *known == en).map_or("任期", |(_, zh)| zh);
+    let number = control.numbering().label(term);
+    text!("{en} {number}", "{zh} {number}")
+}

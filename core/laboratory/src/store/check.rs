@@ -1,0 +1,186 @@
+//! Validation of a store, and the bounds that keep a run short.
+
+use super::{Kind, Level, Quorum, Recipe, Step, Store, Versions};
+use std::collections::BTreeSet;
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+use switchyard_base::clock::Duration;
+use switchyard_base::hint::{hint, short};
+use switchyard_scenario::{ALL, Distribution, LEADER};
+
+pub(super) const CLIENTS_MAX: u32 = 16;
+pub(super) const STEPS_MAX: usize = 1_000;
+const OPERATIONS_MAX: u32 = 1_000;
+const NODES_MAX: u32 = 9;
+const KEYS_MAX: u32 = 100;
+const KEY_CHARS_MAX: usize = 24;
+const TRANSACTION_KEYS_MAX: usize = 8;
+const VALUE_MAX: u32 = 1_000_000_000;
+const ROUNDS_MAX: u32 = 25;
+const LONGEST: Duration = Duration::from_secs(600);
+const LENGTHS: RangeInclusive<Duration> = Duration::ZERO..=LONGEST;
+const PERIODS: RangeInclusive<Duration> = Duration::from_millis(1)..=LONGEST;
+
+type Checked = Result<(), String>;
+
+impl Store {
+    /// Whether the fields make sense together and are within their bounds.
+    ///
+    /// # Errors
+    /// The path of the first field that does not, and what was expected.
+    pub fn check(&self) -> Result<(), String> {
+        within("until", self.until, PERIODS)?;
+        within("staleness", self.staleness, PERIODS)?;
+        distribution("network.latency", &self.network.latency)?;
+        self.check_clients()?;
+        if let Some(control) = &self.control {
+            self.plan().check().map_err(|(key, message)| format!("control.{}.{key}: {message}", control.key()))?;
+        }
+        self.quorum.iter().try_for_each(|quorum| self.check_quorum(quorum))?;
+        self.recipe.iter().try_for_each(|recipe| self.check_recipe(recipe))?;
+        within("script", self.script.len(), 0..=STEPS_MAX)?;
+        let (lanes, mut written) = (self.lanes(), BTreeSet::new());
+        for (place, step) in self.script.iter().enumerate() {
+            self.check_step(step, &lanes, &mut written).map_err(|error| format!("script[{place}]{error}"))?;
+        }
+        require(
+            self.is_traceable() || !self.promised().needs_plain_operations(),
+            "promise: expected linearizable, sequential or eventual with cas, transactions or version vectors",
+        )
+    }
+
+    fn check_clients(&self) -> Checked {
+        let clients = &self.clients;
+        within("clients.count", clients.count, 1..=CLIENTS_MAX)?;
+        within("clients.operations", clients.operations, 0..=OPERATIONS_MAX)?;
+        require(clients.mix.weights() != [0; 4], "clients.mix: expected a weight above 0")?;
+        within("clients.keys.count", clients.keys.count, 1..=KEYS_MAX)?;
+        within("clients.keys.skew", clients.keys.skew, 0.0..=10.0)?;
+        within("clients.start", clients.start, Duration::ZERO..=self.until)?;
+        within("clients.timeout", clients.timeout, PERIODS)?;
+        distribution("clients.think", &clients.think)
+    }
+
+    fn check_quorum(&self, quorum: &Quorum) -> Checked {
+        require(self.control.is_none(), "quorum: expected either control or quorum, not both")?;
+        within("quorum.n", quorum.n, 1..=NODES_MAX)?;
+        within("quorum.r", quorum.r, 1..=quorum.n)?;
+        within("quorum.w", quorum.w, 1..=quorum.n)?;
+        within("quorum.nodes", quorum.nodes.unwrap_or(quorum.n), quorum.n..=NODES_MAX)?;
+        let has_spares = quorum.ring() > quorum.n as usize;
+        require(!quorum.sloppy || has_spares, "quorum.sloppy: expected nodes above n, so that some can stand in")?;
+        let is_ordered = quorum.versions == Versions::LastWriterWins;
+        require(!quorum.write_back || is_ordered, "quorum.write_back: expected versions: last_writer_wins")?;
+        let clients = &self.lanes()[..self.clients.count as usize];
+        for (client, ahead) in &quorum.ahead {
+            named("quorum.ahead", client, clients, &[])?;
+            within(&format!("quorum.ahead.{client}"), *ahead, LENGTHS)?;
+        }
+        require(
+            self.consistency == Level::Linearizable,
+            "consistency: expected none with quorum, where r and w decide; promise says what is checked",
+        )?;
+        require(self.is_plain(), "quorum: expected only reads and writes: cas and transactions need a log")
+    }
+
+    fn check_recipe(&self, recipe: &Recipe) -> Checked {
+        require(self.quorum.is_none(), "recipe: expected control or one node: recipes need a log, not a quorum")?;
+        require(self.clients.operations == 0, "clients.operations: expected none with a recipe")?;
+        require(self.consistency == Level::Linearizable, "consistency: expected linearizable with a recipe")?;
+        require(self.promise.is_none(), "promise: expected none with a recipe, which has its own")?;
+        within("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
+        within("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
+        match recipe.releases_any() {
+            true => require(self.runs(Kind::Lock), "recipe.mistake: expected only with kind: lock")?,
+            false => within("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?,
+        }
+        within("recipe.ttl", recipe.ttl, PERIODS)?;
+        within("recipe.hold", recipe.hold, LENGTHS)
+    }
+
+    /// Errors begin with the path within the step.
+    fn check_step(&self, step: &Step, lanes: &[String], written: &mut BTreeSet<(String, u32)>) -> Checked {
+        within(".at", Duration(step.at.0), Duration::ZERO..=self.until)?;
+        require(step.actions() == 1, ": expected one operation or one fault, such as write: {x: 1} or crash: n1")?;
+        let reads_a_log = step.read.is_some() && self.quorum.is_none();
+        require(step.via.is_none() || reads_a_log, ".via: expected only with a read, and without quorum")?;
+        let has_level = step.consistency.is_some();
+        require(!has_level || reads_a_log, ".consistency: expected only with a read, and without quorum")?;
+        let Some(op) = step.op() else {
+            require(step.client.is_none(), ".client: expected only with an operation")?;
+            return check_fault(step, lanes);
+        };
+        require(self.recipe.is_none(), ": expected a fault: with a recipe the clients have no other operations")?;
+        let (clients, nodes) = lanes.split_at(self.clients.count as usize);
+        named(".client", step.client.as_deref().unwrap_or_default(), clients, &[])?;
+        step.via.iter().try_for_each(|via| named(".via", via, nodes, &[]))?;
+        let writes = op.writes();
+        within(".transaction", op.reads().len() + writes.len(), 1..=TRANSACTION_KEYS_MAX)?;
+        for key in op.reads().iter().chain(writes.iter().map(|(key, _)| *key)) {
+            let is_word = key.chars().all(|letter| letter.is_alphanumeric() || "-_/".contains(letter));
+            if !is_word || !(1..=KEY_CHARS_MAX).contains(&key.chars().count()) {
+                let key = short(key);
+                return Err(format!(": expected a key of 1 to {KEY_CHARS_MAX} letters and digits, not {key:?}"));
+            }
+        }
+        for (key, value) in writes {
+            if !(1..=VALUE_MAX).contains(&value) || !written.insert((key.clone(), value)) {
+                return Err(format!(": {key} = {value}: expected a value from 1 to {VALUE_MAX} that is written once"));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn check_fault(step: &Step, lanes: &[String]) -> Checked {
+    let one = [(".crash", &step.crash), (".pause", &step.pause), (".isolate", &step.isolate)];
+    for (path, name) in one {
+        name.iter().try_for_each(|name| named(path, name, lanes, &[LEADER]))?;
+    }
+    let (cut, slow) = (step.cut.as_ref(), step.slow.as_ref());
+    let any = [
+        (".restart", step.restart.as_ref()),
+        (".resume", step.resume.as_ref()),
+        (".cut.from", cut.map(|way| &way.from)),
+        (".cut.to", cut.map(|way| &way.to)),
+        (".slow.from", slow.map(|slow| &slow.from)),
+        (".slow.to", slow.map(|slow| &slow.to)),
+    ];
+    for (path, name) in any {
+        name.iter().try_for_each(|name| named(path, name, lanes, &[LEADER, ALL]))?;
+    }
+    slow.iter().try_for_each(|slow| within(".slow.by", slow.by, LENGTHS))?;
+    let Some(groups) = &step.partition else { return Ok(()) };
+    let are_groups = groups.len() >= 2 && groups.iter().all(|group| !group.is_empty());
+    require(are_groups, ".partition: expected two or more groups of names")?;
+    let mut seen = BTreeSet::new();
+    groups.iter().flatten().try_for_each(|name| {
+        named(".partition", name, lanes, &[])?;
+        require(seen.insert(name), &format!(".partition: expected {name} in one group only"))
+    })
+}
+
+fn require(holds: bool, error: &str) -> Checked {
+    if holds { Ok(()) } else { Err(error.to_owned()) }
+}
+
+fn within<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
+    match range.contains(&value) {
+        true => Ok(()),
+        false => Err(format!("{path}: expected {} to {}, not {value}", range.start(), range.end())),
+    }
+}
+
+fn named(path: &str, name: &str, names: &[String], words: &[&str]) -> Checked {
+    let known: Vec<_> = names.iter().map(String::as_str).chain(words.iter().copied()).collect();
+    match known.contains(&name) {
+        true => Ok(()),
+        false => {
+            Err(format!("{path}: expected one of {}, not {:?}{}", known.join(", "), short(name), hint(name, &known)))
+        }
+    }
+}
+
+fn distribution(path: &str, distribution: &Distribution) -> Checked {
+    distribution.check().map_err(|(_, message)| format!("{path}: {message}"))
+}

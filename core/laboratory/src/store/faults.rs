@@ -1,0 +1,165 @@
+//! The faults of the script. One that finds nothing to do, such as the restart of a running node, does nothing.
+
+use super::Step;
+use super::network::Link;
+use super::sim::{Event, Sim};
+use crate::timed::USUAL;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_diagram::{Text, Tone, text};
+use switchyard_scenario::{ALL, LEADER};
+
+impl Sim<'_> {
+    pub fn on_fault(&mut self, step: &Step) {
+        self.each(&step.crash, Self::crash);
+        self.each(&step.restart, Self::restart);
+        self.each(&step.pause, Self::pause);
+        self.each(&step.resume, Self::resume);
+        self.each(&step.isolate, |sim, lane| {
+            for other in 0..sim.names.len() {
+                (sim.links[lane][other].is_cut, sim.links[other][lane].is_cut) = (true, true);
+            }
+            sim.mark(lane, Tone::Fault, || text!("is cut off", "被隔离"));
+        });
+        if let Some(groups) = &step.partition {
+            self.partition(groups);
+        }
+        if let Some(way) = &step.cut {
+            let (from, to) = (&way.from, &way.to);
+            let other = peer(to);
+            let (en, zh) = (&other.en, &other.zh);
+            self.impair([from, to], None, &text!("cannot reach {en}", "到{zh}的链路中断"));
+        }
+        if let Some(slow) = &step.slow {
+            let (other, by) = (peer(&slow.to), slow.by);
+            let (en, zh) = (&other.en, &other.zh);
+            let words = text!("reaches {en} {by} later", "到{zh}的延迟增加 {by}");
+            self.impair([&slow.from, &slow.to], Some(by), &words);
+        }
+        if step.heal.is_some() {
+            // Only the lanes that suffered most are marked: an isolated node, or the smaller side of a partition.
+            let impaired = |links: &Vec<Link>| links.iter().filter(|link| link.is_cut || !link.slow.is_zero()).count();
+            let counts: Vec<_> = self.links.iter().map(impaired).collect();
+            let most = counts.iter().copied().fold(1, usize::max);
+            for lane in (0..counts.len()).filter(|lane| counts[*lane] == most) {
+                self.mark(lane, Tone::Plain, || text!("has its links back", "链路恢复"));
+            }
+            self.heal();
+        }
+    }
+
+    /// True when no node is down or paused, and no link is cut or slow.
+    pub fn is_whole(&self) -> bool {
+        self.lanes[self.first_node()..].iter().all(|lane| lane.down.or(lane.paused).is_none())
+            && self.links.iter().flatten().all(|link| !link.is_cut && link.slow.is_zero())
+    }
+
+    /// Ends the span of a lane's crash or pause.
+    pub fn end_outage(&mut self, lane: usize) {
+        if let Some(since) = self.lanes[lane].down.take() {
+            self.span(lane, since..self.now, Tone::Fault, || text!("down", "宕机"));
+        }
+        if let Some(since) = self.lanes[lane].paused.take() {
+            self.span(lane, since..self.now, Tone::Fault, || text!("paused", "暂停"));
+        }
+    }
+
+    fn named(&self, name: &str) -> Vec<usize> {
+        match name {
+            ALL => (0..self.names.len()).collect(),
+            LEADER => self.leader().into_iter().collect(),
+            name => self.lane(name).into_iter().collect(),
+        }
+    }
+
+    fn each(&mut self, name: &Option<String>, fault: fn(&mut Self, usize)) {
+        name.iter().for_each(|name| self.named(name).into_iter().for_each(|lane| fault(self, lane)));
+    }
+
+    fn crash(&mut self, lane: usize) {
+        if self.lanes[lane].down.is_some() {
+            return;
+        }
+        self.end_outage(lane);
+        self.lanes[lane].down = Some(self.now);
+        self.lanes[lane].deferred.clear();
+        self.mark(lane, Tone::Fault, || text!("crashes", "崩溃"));
+        self.work += self.agenda.len() as u64 / 16;
+        self.agenda.crash(lane, |event| matches!(event, Event::Step(_) | Event::Deliver { .. }));
+        self.disconnect(lane);
+        match lane.checked_sub(self.first_node()) {
+            Some(node) => self.nodes.get_mut(node).into_iter().for_each(|node| node.crash()),
+            None if self.members.is_empty() => self.crash_client(lane),
+            None => self.crash_member(lane),
+        }
+    }
+
+    fn restart(&mut self, lane: usize) {
+        if self.lanes[lane].down.is_none() {
+            return;
+        }
+        self.end_outage(lane);
+        self.mark(lane, Tone::Plain, || text!("restarts", "重启"));
+        match lane.checked_sub(self.first_node()) {
+            None => {
+                self.agenda.push(self.now.max(Time(self.store.clients.start.0)), USUAL, lane, Event::Start);
+            }
+            Some(_) if self.store.quorum.is_some() => self.on_handoff(lane),
+            Some(node) if node < self.nodes.len() => self.boot(lane),
+            Some(_) => {}
+        }
+    }
+
+    fn pause(&mut self, lane: usize) {
+        if self.lanes[lane].down.or(self.lanes[lane].paused).is_none() {
+            self.lanes[lane].paused = Some(self.now);
+            self.mark(lane, Tone::Fault, || text!("pauses", "暂停"));
+        }
+    }
+
+    fn resume(&mut self, lane: usize) {
+        if self.lanes[lane].paused.is_none() {
+            return;
+        }
+        self.end_outage(lane);
+        self.mark(lane, Tone::Plain, || text!("wakes", "恢复运行"));
+        std::mem::take(&mut self.lanes[lane].deferred).into_iter().for_each(|event| self.handle(lane, event));
+        if lane < self.first_node() {
+            self.call_scripted(lane);
+        }
+    }
+
+    fn partition(&mut self, groups: &[Vec<String>]) {
+        let places = groups.iter().enumerate().flat_map(|(place, group)| group.iter().map(move |name| (place, name)));
+        let placed: Vec<_> = places.filter_map(|(place, name)| Some((place, self.lane(name)?))).collect();
+        for &(own, lane) in &placed {
+            let others: Vec<_> = placed.iter().filter(|(place, _)| *place != own).map(|(_, other)| *other).collect();
+            others.iter().for_each(|other| self.links[lane][*other].is_cut = true);
+            let names: Vec<_> = others.iter().map(|other| self.names[*other].as_str()).collect();
+            let (en, zh) = (names.join(", "), names.join("、"));
+            self.mark(lane, Tone::Fault, || text!("is cut off from {en}", "与 {zh} 断开"));
+        }
+    }
+
+    /// Slows the links between two names, or cuts them.
+    fn impair(&mut self, [from, to]: [&str; 2], by: Option<Duration>, words: &Text) {
+        let receivers = self.named(to);
+        for from in self.named(from) {
+            for &to in receivers.iter().filter(|to| **to != from) {
+                let link = &mut self.links[from][to];
+                (link.is_cut, link.slow) = (link.is_cut || by.is_none(), by.unwrap_or(link.slow));
+            }
+            if receivers != [from] {
+                self.mark(from, Tone::Fault, || words.clone());
+            }
+        }
+    }
+}
+
+/// The far end of a link, in Chinese with the spaces that a Latin name needs.
+fn peer(name: &str) -> Text {
+    match name {
+        ALL => text!("the others", "其他各方"),
+        LEADER => text!("the leader", "领导者"),
+        name => text!("{name}", " {name} "),
+    }
+}

@@ -1,0 +1,233 @@
+//! The host of a protocol's replicas: timers, a disk, and the effects that a handler leaves.
+//!
+//! It keeps the contract at the head of [`switchyard_consensus`]. Without a protocol one node applies each command at once,
+//! and its state is on its disk.
+
+use super::machine::{Command, Machine};
+use super::network::Packet;
+use super::serve::Asked;
+use super::sim::{Dice, Event, Sim};
+use super::{Store, Style};
+use crate::timed::USUAL;
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{
+    Alarm, AnyMessage, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Membership, Named as _, Outbox, Plan,
+    Protocol, ReplicaSet, Request, Role, Term,
+};
+use switchyard_diagram::{Tone, text};
+
+/// What the log holds.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(super) struct Proposal {
+    /// The call that it answers; 0 for the leader's own.
+    pub ticket: u64,
+    pub at: Time,
+    pub command: Command,
+}
+
+pub(super) type Replica = AnyReplica<Arc<Proposal>, Arc<Machine>>;
+pub(super) type Message = AnyMessage<Arc<Proposal>, Arc<Machine>>;
+
+#[derive(Clone)]
+pub(super) struct Node {
+    /// None while it is down, and without a protocol.
+    pub replica: Option<Replica>,
+    storage: AnyStorage<Arc<Proposal>, Arc<Machine>>,
+    /// The effects of handlers that wait for the disk, each with whether it was idle, and when the last is due.
+    held: VecDeque<(Vec<Effect<Replica>>, bool)>,
+    synced: Time,
+    pub machine: Arc<Machine>,
+    pub applied: Index,
+    /// The last term in which it became the leader.
+    led_term: Option<Term>,
+    /// The calls that it has to answer, by their tickets.
+    pub asked: BTreeMap<u64, Asked>,
+}
+
+impl Node {
+    pub fn new(store: &Store) -> Self {
+        let style = store.recipe.as_ref().map_or(Style::Etcd, |recipe| recipe.style);
+        Self {
+            replica: None,
+            storage: AnyStorage::default(),
+            held: VecDeque::new(),
+            synced: Time::ZERO,
+            machine: Arc::new(Machine::new(style)),
+            applied: Index::ZERO,
+            led_term: None,
+            asked: BTreeMap::new(),
+        }
+    }
+
+    pub fn crash(&mut self) {
+        (self.replica, self.synced) = (None, Time::ZERO);
+        self.held.clear();
+        self.asked.clear();
+    }
+}
+
+impl Sim<'_> {
+    /// Starts all nodes. n1 campaigns at once, so that a short run does not begin with an election timeout.
+    pub fn found(&mut self) {
+        let first = self.first_node();
+        (first..first + self.nodes.len()).for_each(|lane| self.boot(lane));
+        if !self.nodes.is_empty() {
+            self.step(first, true, |replica, out| replica.on_request(Request::Campaign, out));
+        }
+    }
+
+    pub fn boot(&mut self, lane: usize) {
+        if self.bounds_staleness() {
+            self.after(Duration::ZERO, lane, Event::Tick);
+        }
+        let Plan::Replicas { nodes, params, .. } = self.plan else { return self.start_leading(lane) };
+        let (id, fresh) = (self.replica_id(lane), Node::new(self.store));
+        let storage = std::mem::replace(self.node_mut(lane), fresh).storage;
+        let membership = Membership::of(ReplicaSet::first(nodes.into()));
+        let mut out = Outbox::without_notes();
+        let mut replica = Replica::start(Boot { id, params, membership, storage: storage.clone() }, &mut out);
+        if let Some(mistake) = self.store.control.as_ref().and_then(|control| control.mistake()) {
+            replica.break_rule(mistake);
+        }
+        let node = self.node_mut(lane);
+        (node.replica, node.storage) = (Some(replica), storage);
+        self.perform(lane, out, true);
+    }
+
+    pub fn node(&self, lane: usize) -> &Node {
+        &self.nodes[lane - self.first_node()]
+    }
+
+    pub fn node_mut(&mut self, lane: usize) -> &mut Node {
+        &mut self.nodes[lane - self.clients.len()]
+    }
+
+    /// True when the node takes itself for the leader.
+    pub fn leads(&self, lane: usize) -> bool {
+        match &self.node(lane).replica {
+            Some(replica) => replica.status().role == Role::Leader,
+            None => self.plan == Plan::None,
+        }
+    }
+
+    /// The lane of the node that leads in the latest term.
+    pub fn leader(&self) -> Option<usize> {
+        let lanes = self.first_node()..self.first_node() + self.nodes.len();
+        let term = |lane: &usize| self.node(*lane).replica.as_ref().map(|replica| replica.status().term);
+        lanes.filter(|lane| self.leads(*lane)).max_by_key(term)
+    }
+
+    /// The leader, if it has applied all that earlier ones committed and no running node knows of a later term.
+    pub fn current_leader(&self) -> Option<&Node> {
+        let latest = self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
+        Some(self.node(self.leader()?)).filter(|leader| leader.led_term == latest)
+    }
+
+    /// Whether the replicas that the leader serves have its keys; none without a leader.
+    pub fn logs_agree(&self) -> Option<bool> {
+        let leader = self.current_leader()?;
+        let agrees = |node: &Node| node.machine.etcd.keys() == leader.machine.etcd.keys();
+        let peers = |replica: &Replica| replica.view().peers.iter().all(|peer| agrees(&self.nodes[peer.id.index()]));
+        // Only primary-backup has nodes that are no peers of its leader: the view service and the spares.
+        Some(self.nodes.iter().all(agrees) || self.has_view_service() && leader.replica.as_ref().is_some_and(peers))
+    }
+
+    pub fn has_view_service(&self) -> bool {
+        self.store.control.as_ref().is_some_and(|control| control.key() == "primary_backup")
+    }
+
+    pub fn on_peer(&mut self, (from, lane): (usize, usize), message: Message, is_idle: bool) {
+        let from = self.replica_id(from);
+        self.step(lane, is_idle, |replica, out| replica.on_message(from, message, out));
+    }
+
+    pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
+        // A timer that was due during a pause may have been set anew by a message that waited before it.
+        if self.agenda.is_current(lane, timer, number) {
+            self.step(lane, timer.alarm() != Alarm::Election, |replica, out| replica.on_timer(timer, out));
+        }
+    }
+
+    pub fn on_synced(&mut self, lane: usize) {
+        if let Some((effects, is_idle)) = self.node_mut(lane).held.pop_front() {
+            self.carry_out(lane, effects, is_idle);
+        }
+    }
+
+    /// Calls a handler of a node's replica, and does what it wants done.
+    pub fn step(&mut self, lane: usize, is_idle: bool, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
+        let Some(replica) = &mut self.node_mut(lane).replica else { return };
+        let mut out = Outbox::without_notes();
+        handler(replica, &mut out);
+        self.perform(lane, out, is_idle);
+    }
+
+    fn replica_id(&self, lane: usize) -> ReplicaId {
+        ReplicaId((lane - self.first_node()) as u8)
+    }
+
+    /// Sets timers at once; the rest waits until what was written before it is durable.
+    fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_idle: bool) {
+        let effects = out.into_effects();
+        for effect in &effects {
+            match *effect {
+                Effect::SetTimer { timer, min, max } => {
+                    let rng = self.dice(Dice::Timer, lane);
+                    self.agenda.set_timer(self.now, (lane, timer), [min, max], rng, Event::Timer);
+                }
+                Effect::CancelTimer(timer) => self.agenda.cancel_timer(lane, timer),
+                _ => {}
+            }
+        }
+        let writes = effects.iter().any(|effect| matches!(effect, Effect::Persist(_)));
+        let sync = match self.plan {
+            Plan::Replicas { sync, .. } if writes => sync,
+            _ => Duration::ZERO,
+        };
+        let (now, node) = (self.now, self.node_mut(lane));
+        if node.held.is_empty() && sync.is_zero() {
+            return self.carry_out(lane, effects, is_idle);
+        }
+        node.synced = node.synced.max(now) + sync;
+        node.held.push_back((effects, is_idle));
+        let due = node.synced;
+        self.agenda.push(due, USUAL, lane, Event::Synced);
+    }
+
+    fn carry_out(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_idle: bool) {
+        let mut snapshot = None;
+        for effect in effects {
+            match effect {
+                Effect::Persist(write) => Replica::write(&mut self.node_mut(lane).storage, write),
+                Effect::Send { to, message } => {
+                    self.send(lane, self.first_node() + to.index(), Packet::Peer { message, is_idle });
+                }
+                Effect::Apply { first, entries } => {
+                    for (place, entry) in entries.iter().enumerate() {
+                        self.apply(lane, first.plus(place), entry.command());
+                    }
+                }
+                Effect::Lead { term } => {
+                    self.node_mut(lane).led_term = Some(term);
+                    self.mark(lane, Tone::Good, || text!("leads", "成为领导者"));
+                    self.start_leading(lane);
+                }
+                Effect::Restore { index, state } => {
+                    let node = self.node_mut(lane);
+                    (node.machine, node.applied) = (state, index);
+                }
+                Effect::TakeSnapshot { index } => snapshot = Some((index, self.node(lane).machine.clone())),
+                Effect::Respond(response) => self.on_response(lane, response),
+                Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
+            }
+        }
+        self.answer_reads(lane);
+        if let Some((index, state)) = snapshot {
+            self.work += state.etcd.keys().len() as u64 / 4;
+            self.step(lane, true, |replica, out| replica.on_request(Request::Snapshot { index, state, bytes: 1 }, out));
+        }
+    }
+}

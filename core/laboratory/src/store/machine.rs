@@ -1,0 +1,287 @@
+//! The replicated state machine: commands of clients, translated for etcd's data model or for ZooKeeper's.
+//!
+//! A recipe works in one directory whose items have an order: that of their create revisions in etcd, that of their
+//! sequence numbers in ZooKeeper. The machine has no clock; a leader ends a session by proposing [`Command::Expire`].
+
+use super::Style;
+use super::script::Op;
+use std::cmp::Ordering;
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+use switchyard_base::clock::Time;
+use switchyard_base::order::Sort as _;
+use switchyard_history::Value;
+use switchyard_history::store::etcd::{self, Compare, Etcd, Request, Revision, Target};
+use switchyard_history::store::zookeeper::{self, Answer, Mode, ZooKeeper};
+
+/// The directory of a recipe. Its own data are the configuration.
+const DIRECTORY: &str = "/recipe";
+/// Every read of ZooKeeper's tree leaves a watch; one that is not wanted is left by this session, which ends at once.
+const UNWATCHED: usize = usize::MAX;
+
+/// A lease of etcd or a session of ZooKeeper, and the name of its watch.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Session {
+    pub client: u8,
+    pub number: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Command {
+    Data(Op),
+    /// Changes nothing but [`Machine::closed`].
+    Tick,
+    Open(Session),
+    Renew(Session),
+    Close(Session),
+    /// The mistake `release_any`: deletes the first item, whichever session owns it, and closes the session.
+    Unlock(Session),
+    /// Closes the session, unless it was renewed after the renewal with this number.
+    Expire(Session, u64),
+    /// Adds an item unless one has the name, so that it can be sent again. One with an owner ends with that session.
+    Create {
+        name: String,
+        value: u32,
+        owner: Option<Session>,
+    },
+    /// The items in order; a session watches them from here on.
+    List(Option<Session>),
+    /// Whether an item exists; the session watches it.
+    Exists(Session, String),
+    Delete(String),
+    Publish(u32),
+    /// The configuration; the session watches it.
+    Fetch(Session),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Reply {
+    pub succeeded: bool,
+    /// The store's, afterwards.
+    pub revision: Revision,
+    pub items: Vec<Item>,
+}
+
+/// A key that was read, or an item of the directory.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Item {
+    pub path: String,
+    pub value: u32,
+    /// The revision of its last write, or its sequence number plus 1.
+    pub order: i64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Machine {
+    pub etcd: Etcd,
+    /// There in ZooKeeper's style, where it holds the recipe.
+    tree: Option<ZooKeeper>,
+    /// The open sessions, each with the number of its last renewal.
+    pub sessions: BTreeMap<Session, u64>,
+    renewals: u64,
+    /// When the last entry was proposed. Every write that was answered before then is applied.
+    pub closed: Time,
+}
+
+impl Hash for Machine {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.etcd.revision(), self.renewals, self.closed).hash(state);
+    }
+}
+
+impl Session {
+    fn id(self) -> usize {
+        (self.number as usize) << 8 | usize::from(self.client)
+    }
+}
+
+impl Command {
+    pub fn label(&self) -> &'static str {
+        match self {
+            Self::Data(Op::Read(_)) | Self::Fetch(_) => "Get",
+            Self::Data(Op::Write(..)) | Self::Publish(_) => "Put",
+            Self::Data(_) => "Txn",
+            Self::Tick => "Tick",
+            Self::Open(_) => "Grant",
+            Self::Renew(_) => "KeepAlive",
+            Self::Close(_) | Self::Expire(..) => "Revoke",
+            Self::Create { .. } => "Create",
+            Self::List(_) => "List",
+            Self::Exists(..) => "Watch",
+            Self::Delete(_) | Self::Unlock(_) => "Delete",
+        }
+    }
+
+    /// True for what is sent on a timer whether or not anything happens; a recording leaves it out.
+    pub fn is_idle(&self) -> bool {
+        matches!(self, Self::Tick | Self::Renew(_))
+    }
+}
+
+impl Machine {
+    pub fn new(style: Style) -> Self {
+        let tree = (style == Style::ZooKeeper).then(|| {
+            let (mut tree, create) = (ZooKeeper::default(), zookeeper::Command::Create(Value::Nil, Mode::default()));
+            tree.apply((UNWATCHED, DIRECTORY), create, &mut Vec::new()).expect("an empty tree takes a first node");
+            tree
+        });
+        Self { etcd: Etcd::default(), tree, sessions: BTreeMap::new(), renewals: 0, closed: Time::ZERO }
+    }
+
+    pub fn read(&self, key: &str) -> Reply {
+        let item = self.etcd.keys().get(key).map(|entry| item(key, entry)).unwrap_or_default();
+        Reply { succeeded: true, revision: self.etcd.revision(), items: vec![item] }
+    }
+
+    /// Carries out a command, and adds to `woken` the clients whose watches fire.
+    pub fn apply(&mut self, command: &Command, woken: &mut Vec<usize>) -> Reply {
+        match *command {
+            Command::Tick => return Reply::default(),
+            Command::Unlock(session) => {
+                if let Some(holder) = self.apply(&Command::List(None), woken).items.into_iter().next() {
+                    self.apply(&Command::Delete(holder.path), woken);
+                }
+                return self.apply(&Command::Close(session), woken);
+            }
+            Command::Expire(session, renewal) if self.sessions.get(&session) != Some(&renewal) => {
+                return Reply::default();
+            }
+            Command::Renew(session) | Command::Close(session) | Command::Create { owner: Some(session), .. }
+                if !self.sessions.contains_key(&session) =>
+            {
+                return Reply::default();
+            }
+            Command::Open(session) | Command::Renew(session) => {
+                self.renewals += 1;
+                self.sessions.insert(session, self.renewals);
+            }
+            Command::Close(session) | Command::Expire(session, _) => drop(self.sessions.remove(&session)),
+            _ => {}
+        }
+        let (succeeded, items) = match &mut self.tree {
+            Some(tree) => on_tree(tree, command, woken),
+            None => on_etcd(&mut self.etcd, command, woken),
+        };
+        Reply { succeeded, revision: self.etcd.revision(), items }
+    }
+}
+
+fn on_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
+    let mut run = |store: &mut Etcd, command| {
+        let answer = store.apply(command).unwrap_or_default();
+        woken.extend(answer.events.iter().map(|(watch, _)| *watch as usize));
+        // Watches begin at the present, so no past is kept.
+        let _ = store.apply(etcd::Command::Compact(store.revision()));
+        answer
+    };
+    let next = store.revision() + 1;
+    let watch = |session: &Session, prefix: &str| etcd::Command::Watch(session.client.into(), prefix.to_owned(), next);
+    let lease = |session: &Session| session.id() as i64;
+    let all = |store: &Etcd| store.keys().iter().map(|(key, entry)| item(key, entry)).collect::<Vec<_>>();
+    match command {
+        Command::Data(op) => {
+            let answer = run(store, transaction(op));
+            let found = op.reads().iter().zip(&answer.found);
+            let items = found.map(|(key, entry)| entry.as_ref().map(|entry| item(key, entry)).unwrap_or_default());
+            return (answer.succeeded, items.collect());
+        }
+        Command::Tick | Command::Renew(_) | Command::Unlock(_) => {}
+        Command::Open(session) => drop(run(store, etcd::Command::Grant(lease(session)))),
+        Command::Close(session) | Command::Expire(session, _) => {
+            drop(run(store, etcd::Command::Revoke(lease(session))))
+        }
+        Command::Create { name, value, owner } => {
+            let key = format!("{DIRECTORY}/{name}-");
+            let put = Request::Put(key.clone(), int(*value), owner.as_ref().map(lease));
+            run(store, etcd::Command::Transaction(vec![equal(&key, Target::CreateRevision(0))], vec![put], Vec::new()));
+        }
+        Command::List(session) => {
+            session.iter().for_each(|session| drop(run(store, watch(session, DIRECTORY))));
+            let mut items = all(store);
+            items.order_by_key(|item| item.order);
+            return (true, items);
+        }
+        Command::Exists(session, path) => {
+            run(store, watch(session, path));
+            return (store.keys().contains_key(path), Vec::new());
+        }
+        Command::Delete(path) => {
+            run(store, etcd::Command::Single(Request::Delete(path.clone())));
+            return (store.revision() == next, Vec::new());
+        }
+        Command::Publish(value) => {
+            run(store, etcd::Command::Single(Request::Put(DIRECTORY.to_owned(), int(*value), None)));
+        }
+        Command::Fetch(session) => {
+            run(store, watch(session, DIRECTORY));
+            return (true, all(store));
+        }
+    }
+    (true, Vec::new())
+}
+
+fn transaction(op: &Op) -> etcd::Command {
+    let gets = || op.reads().iter().cloned().map(Request::Get);
+    let puts = op.writes().into_iter().map(|(key, value)| Request::Put(key.clone(), int(value), None));
+    let compares = match op {
+        Op::Cas(cas) if cas.from == 0 => vec![equal(&cas.key, Target::CreateRevision(0))],
+        Op::Cas(cas) => vec![equal(&cas.key, Target::Value(int(cas.from)))],
+        _ => Vec::new(),
+    };
+    etcd::Command::Transaction(compares, gets().chain(puts).collect(), gets().collect())
+}
+
+fn on_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>) -> (bool, Vec<Item>) {
+    use zookeeper::Command::{Children, Create, Delete, Exists, Get, Set};
+    let mut events = Vec::new();
+    if let Command::Close(session) | Command::Expire(session, _) = command {
+        tree.close(session.id(), &mut events);
+    }
+    let mut run = |session: usize, path: &str, command| tree.apply((session, path), command, &mut events).ok();
+    let names = |answer| if let Some(Answer::Children(names)) = answer { names } else { Vec::new() };
+    let data = |answer| if let Some(Answer::Data(value, _)) = answer { number(&value) } else { 0 };
+    let (mut succeeded, mut items) = (true, Vec::new());
+    match command {
+        Command::Create { name, value, owner } => {
+            let prefix = format!("{name}-");
+            if !names(run(UNWATCHED, DIRECTORY, Children)).iter().any(|child| child.starts_with(&prefix)) {
+                let create = Create(int(*value), Mode { ephemeral: owner.is_some(), sequential: true });
+                run(owner.map_or(UNWATCHED, Session::id), &format!("{DIRECTORY}/{prefix}"), create);
+            }
+        }
+        Command::List(session) => {
+            for name in names(run(session.map_or(UNWATCHED, Session::id), DIRECTORY, Children)) {
+                let sequence = name.rsplit('-').next().and_then(|digits| digits.parse().ok()).unwrap_or(0);
+                let path = format!("{DIRECTORY}/{name}");
+                items.push(Item { value: data(run(UNWATCHED, &path, Get)), path, order: sequence + 1 });
+            }
+            items.order_by_key(|item| item.order);
+        }
+        Command::Exists(session, path) => succeeded = run(session.id(), path, Exists) == Some(Answer::Exists(true)),
+        Command::Delete(path) => succeeded = run(UNWATCHED, path, Delete(None)).is_some(),
+        Command::Publish(value) => drop(run(UNWATCHED, DIRECTORY, Set(int(*value), None))),
+        Command::Fetch(session) => {
+            items.push(Item { value: data(run(session.id(), DIRECTORY, Get)), ..Item::default() })
+        }
+        _ => {}
+    }
+    tree.close(UNWATCHED, &mut events);
+    woken.extend(events.iter().filter(|event| event.session != UNWATCHED).map(|event| event.session & 0xff));
+    (succeeded, items)
+}
+
+fn equal(key: &str, target: Target) -> Compare {
+    Compare { key: key.to_owned(), target, accepts: &[Ordering::Equal] }
+}
+
+fn item(key: &str, entry: &etcd::Entry) -> Item {
+    Item { path: key.to_owned(), value: number(&entry.value), order: entry.mod_revision }
+}
+
+pub(super) fn int(value: u32) -> Value {
+    Value::Int(value.into())
+}
+
+fn number(value: &Value) -> u32 {
+    if let Value::Int(number) = value { *number as u32 } else { 0 }
+}

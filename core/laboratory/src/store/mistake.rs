@@ -1,0 +1,80 @@
+//! The key `mistake` of a recipe.
+//!
+//! [`Recipe`] is released and takes no more fields. So the mistake, which only a lock has, is kept as a value of `permits`, which
+//! a lock ignores and no valid recipe has. Files have it as a key of its own.
+
+use super::settings::{is, is_millis};
+use super::{Kind, Recipe, Style};
+use serde::{Deserialize, Serialize};
+use switchyard_base::clock::Duration;
+use switchyard_scenario::is_default;
+
+const RELEASE_ANY: u32 = u32::MAX;
+
+impl Recipe {
+    /// True with `mistake: release_any`: a client releases the lock without checking that it is still the holder.
+    #[must_use]
+    pub fn releases_any(&self) -> bool {
+        self.permits == RELEASE_ANY
+    }
+}
+
+/// A recipe as a file has it.
+#[derive(Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields, rename = "Recipe")]
+pub(super) struct Written {
+    kind: Kind,
+    #[serde(skip_serializing_if = "is_default")]
+    style: Style,
+    #[serde(skip_serializing_if = "is::<1>")]
+    rounds: u32,
+    #[serde(skip_serializing_if = "is_millis::<600>")]
+    ttl: Duration,
+    #[serde(skip_serializing_if = "is_millis::<100>")]
+    hold: Duration,
+    #[serde(skip_serializing_if = "is::<2>")]
+    permits: u32,
+    #[serde(skip_serializing_if = "is_true")]
+    fencing: bool,
+    #[serde(skip_serializing_if = "is_true")]
+    step_down: bool,
+    #[serde(skip_serializing_if = "is_default")]
+    mistake: Mistake,
+}
+
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Mistake {
+    #[default]
+    None,
+    ReleaseAny,
+}
+
+impl Default for Written {
+    fn default() -> Self {
+        Recipe::default().into()
+    }
+}
+
+impl From<Recipe> for Written {
+    fn from(recipe: Recipe) -> Self {
+        let (mistake, permits) = match recipe.releases_any() {
+            true => (Mistake::ReleaseAny, Recipe::default().permits),
+            false => (Mistake::None, recipe.permits),
+        };
+        let Recipe { kind, style, rounds, ttl, hold, fencing, step_down, .. } = recipe;
+        Self { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake }
+    }
+}
+
+impl From<Written> for Recipe {
+    fn from(written: Written) -> Self {
+        let Written { kind, style, rounds, ttl, hold, permits, fencing, step_down, mistake } = written;
+        let permits = if mistake == Mistake::ReleaseAny { RELEASE_ANY } else { permits.min(RELEASE_ANY - 1) };
+        Self { kind, style, rounds, ttl, hold, permits, fencing, step_down }
+    }
+}
+
+fn is_true(flag: &bool) -> bool {
+    *flag
+}

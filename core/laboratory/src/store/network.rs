@@ -1,0 +1,182 @@
+//! Links and what travels on them. A cut takes the messages that are sent while it lasts.
+
+use super::call::Need;
+use super::host::Message;
+use super::machine::{Command, Reply};
+use super::quorum::Version;
+use super::sim::{Dice, Event, Sim};
+use crate::timed::USUAL;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_consensus::Settings as _;
+
+#[derive(Clone, Default)]
+pub(super) struct Link {
+    pub is_cut: bool,
+    pub slow: Duration,
+    /// On a connection: when the last message arrives, and what waits for the end of a cut.
+    last: Time,
+    backlog: Vec<Packet>,
+}
+
+#[derive(Clone)]
+pub(super) enum Packet {
+    /// Quorums. An `op` is a place in the history.
+    Query {
+        op: usize,
+        key: String,
+    },
+    Found {
+        op: usize,
+        versions: Vec<Version>,
+    },
+    /// A read repair has no operation. `home` is the replica for which the receiver stands in.
+    Put {
+        op: Option<usize>,
+        key: String,
+        versions: Vec<Version>,
+        home: Option<usize>,
+    },
+    Stored {
+        op: usize,
+    },
+    Handoff {
+        key: String,
+        versions: Vec<Version>,
+    },
+    HandedOff {
+        key: String,
+        versions: Vec<Version>,
+    },
+    /// The log. A message is idle when a heartbeat or an idle command caused it.
+    Peer {
+        message: Message,
+        is_idle: bool,
+    },
+    Ask {
+        ticket: u64,
+        command: Command,
+        need: Need,
+    },
+    Reply {
+        ticket: u64,
+        reply: Reply,
+        is_idle: bool,
+    },
+    NotLeader {
+        ticket: u64,
+        leader: Option<usize>,
+        is_idle: bool,
+    },
+    Notify,
+    /// The resource behind a lock.
+    Use {
+        op: usize,
+        token: u64,
+    },
+    Used {
+        op: usize,
+        is_taken: bool,
+    },
+}
+
+impl Packet {
+    fn label(&self) -> &'static str {
+        match self {
+            Self::Query { .. } => "Get",
+            Self::Found { .. } => "Value",
+            Self::Put { op: None, .. } => "Repair",
+            Self::Put { home: Some(_), .. } => "HintedPut",
+            Self::Put { .. } => "Put",
+            Self::Stored { .. } | Self::HandedOff { .. } | Self::Used { is_taken: true, .. } => "Ack",
+            Self::Handoff { .. } => "Handoff",
+            Self::Peer { message, .. } => message.name().name(),
+            Self::Ask { command, .. } => command.label(),
+            Self::Reply { .. } => "Reply",
+            Self::NotLeader { .. } => "NotLeader",
+            Self::Notify => "Event",
+            Self::Use { .. } => "Write",
+            Self::Used { .. } => "Refused",
+        }
+    }
+
+    fn is_idle(&self) -> bool {
+        match self {
+            Self::Peer { is_idle, .. } | Self::Reply { is_idle, .. } | Self::NotLeader { is_idle, .. } => *is_idle,
+            Self::Ask { command, .. } => command.is_idle(),
+            _ => false,
+        }
+    }
+}
+
+impl Sim<'_> {
+    pub fn send(&mut self, from: usize, to: usize, packet: Packet) {
+        let is_ordered = matches!(packet, Packet::Peer { .. })
+            && self.plan.params().is_some_and(|params| params.abilities().ordered_links);
+        let latency = self.latency.sample(&mut self.dice(Dice::Latency, from << 8 | to));
+        let link = &mut self.links[from][to];
+        if link.is_cut && is_ordered {
+            return link.backlog.push(packet);
+        }
+        let line = if packet.is_idle() { None } else { self.journal.message((from, to), self.now, packet.label()) };
+        if link.is_cut {
+            return;
+        }
+        let mut arrival = self.now + latency.max(Duration(1)) + link.slow;
+        if is_ordered {
+            arrival = arrival.max(link.last);
+            link.last = arrival;
+        }
+        self.agenda.push(arrival, USUAL, to, Event::Deliver { from, sent: self.now, line, packet });
+    }
+
+    pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, line: Option<usize>, packet: Packet) {
+        let (label, is_idle, marks) = (packet.label(), packet.is_idle(), self.journal.marks.len());
+        match packet {
+            Packet::Query { op, key } => self.on_query((from, to), op, &key),
+            Packet::Found { op, versions } => self.on_found((from, to), op, versions),
+            Packet::Put { op, key, versions, home } => {
+                self.keep(to, home, &key, &versions);
+                op.into_iter().for_each(|op| self.send(to, from, Packet::Stored { op }));
+            }
+            Packet::Stored { op } => self.on_stored((from, to), op),
+            Packet::Handoff { key, versions } => {
+                self.keep(to, None, &key, &versions);
+                self.send(to, from, Packet::HandedOff { key, versions });
+            }
+            Packet::HandedOff { key, versions } => self.on_handed_off((from, to), key, &versions),
+            Packet::Peer { message, is_idle } => self.on_peer((from, to), message, is_idle),
+            Packet::Ask { ticket, command, need } => self.on_ask((from, to), ticket, command, need),
+            Packet::Reply { ticket, reply, .. } => self.on_reply(ticket, Some(reply)),
+            Packet::NotLeader { ticket, leader, .. } => self.on_not_leader(ticket, leader),
+            Packet::Notify => self.on_notify(to),
+            Packet::Use { op, token } => self.on_use((from, to), op, token),
+            Packet::Used { op, is_taken } => self.on_used(to, op, Some(is_taken)),
+        }
+        // A heartbeat that tells of a commit is worth drawing after all.
+        let has_told = is_idle && self.journal.marks.len() > marks;
+        if let Some(line) = if has_told { self.journal.message((from, to), sent, label) } else { line } {
+            self.journal.messages[line].arrived = Some(self.now.0 as i64);
+        }
+    }
+
+    /// Mends every link; connections send again what a cut has held up.
+    pub fn heal(&mut self) {
+        for (from, to) in pairs(self.names.len()) {
+            let link = &mut self.links[from][to];
+            (link.is_cut, link.slow) = (false, Duration::ZERO);
+            std::mem::take(&mut link.backlog).into_iter().for_each(|packet| self.send(from, to, packet));
+        }
+    }
+
+    /// A crash ends the connections of a lane.
+    pub fn disconnect(&mut self, lane: usize) {
+        for other in 0..self.names.len() {
+            self.links[lane][other].backlog.clear();
+            self.links[other][lane].backlog.clear();
+        }
+    }
+}
+
+fn pairs(count: usize) -> impl Iterator<Item = (usize, usize)> {
+    (0..count).flat_map(move |from| (0..count).map(move |to| (from, to)))
+}

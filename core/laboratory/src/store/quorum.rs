@@ -1,0 +1,288 @@
+//! Replication without a leader (DeCandia et al., *Dynamo*, 2007), coordinated by the client.
+//!
+//! A key lives on the first `n` nodes of its walk round the ring. A write goes to all of them and waits for `w`; a read
+//! waits for `r` and returns the newest. With `write_back` both have two phases, query and store (Attiya, Bar-Noy and
+//! Dolev 1995), and `r + w > n` then makes the register linearizable. Anti-entropy and deletes are left out.
+
+use super::machine::int;
+use super::network::Packet;
+use super::script::Op;
+use super::sim::{Event, Sim};
+use super::{Quorum, Store, Versions};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use switchyard_base::clock::Duration;
+use switchyard_diagram::{Text, Tone, text};
+use switchyard_history::store::version_vector::Clock;
+use switchyard_history::{Outcome, Value};
+
+/// How often a node tries to hand its hints over.
+const HANDOFF: Duration = Duration::from_millis(100);
+
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct Version {
+    pub value: u32,
+    /// The client's clock, or with write-back a counter; then the write's place in the history, which breaks ties.
+    pub stamp: (u64, usize),
+    /// The writes that its client knew of, with one entry for each client. Only vectors act on it.
+    pub clock: Arc<Clock>,
+}
+
+/// What is kept of a key. Invariant: in the order of their stamps, and none replaces another.
+pub(super) type Siblings = Vec<Version>;
+
+#[derive(Clone, Default)]
+pub(super) struct Quorums {
+    /// By node and key. Like the hints it is on disk.
+    pub data: Vec<BTreeMap<String, Siblings>>,
+    /// By node, what it keeps for a replica's lane and a key.
+    pub hints: Vec<BTreeMap<(usize, String), Siblings>>,
+    /// By client and key, what it has read and written.
+    contexts: BTreeMap<(usize, String), Clock>,
+    /// By their places in the history.
+    rounds: Vec<Round>,
+    /// Every write with its key.
+    pub written: Vec<(String, Version)>,
+}
+
+/// One operation.
+#[derive(Clone, Default)]
+struct Round {
+    key: String,
+    /// What a write is to write.
+    value: Option<u32>,
+    is_storing: bool,
+    /// The lanes that have answered in this phase.
+    answered: BTreeSet<usize>,
+    /// What the replicas that answered a read had, until they are repaired.
+    found: Vec<(usize, Siblings)>,
+    newest: Siblings,
+}
+
+impl Quorums {
+    pub fn new(store: &Store) -> Self {
+        let nodes = store.quorum.as_ref().map_or(0, Quorum::ring);
+        Self { data: vec![BTreeMap::new(); nodes], hints: vec![BTreeMap::new(); nodes], ..Self::default() }
+    }
+}
+
+impl<'a> Sim<'a> {
+    pub fn quorum(&self) -> &'a Quorum {
+        self.store.quorum.as_ref().expect("only a store with quorums sends their messages")
+    }
+
+    /// The lanes of all nodes in the order in which a key prefers them; x begins at n1.
+    pub fn walk(&self, key: &str) -> impl Iterator<Item = usize> + use<> {
+        let (first, ring) = (self.first_node(), self.quorum().ring());
+        let start = key.bytes().map(usize::from).sum::<usize>().abs_diff(usize::from(b'x'));
+        (0..ring).map(move |step| first + (start + step) % ring)
+    }
+
+    pub fn begin_round(&mut self, client: usize, op: usize, asked: Op) {
+        let (key, value) = match asked {
+            Op::Read(key) => (key, None),
+            Op::Write(key, value) => (key, Some(value)),
+            Op::Cas(_) | Op::Transaction(_) => unreachable!("the check refuses them with quorums"),
+        };
+        self.quorums.rounds.push(Round { key, value, ..Round::default() });
+        self.after(self.store.clients.timeout, client, Event::Deadline(op));
+        match value {
+            Some(value) if !self.quorum().write_back => {
+                let ahead = self.quorum().ahead.get(&self.names[client]).copied().unwrap_or_default();
+                self.write(client, op, value, (self.now + ahead).0);
+            }
+            _ => self.begin_phase(client, op),
+        }
+    }
+
+    pub fn on_query(&mut self, (client, lane): (usize, usize), op: usize, key: &str) {
+        let (node, rule) = (lane - self.first_node(), self.quorum().versions);
+        let mut versions = self.quorums.data[node].get(key).cloned().unwrap_or_default();
+        for home in self.walk(key).filter(|_| !self.quorums.hints[node].is_empty()) {
+            if let Some(hinted) = self.quorums.hints[node].get(&(home, key.to_owned())) {
+                merge(&mut versions, hinted, rule);
+            }
+        }
+        self.work += versions.len() as u64;
+        self.send(lane, client, Packet::Found { op, versions });
+    }
+
+    pub fn on_found(&mut self, (lane, client): (usize, usize), op: usize, versions: Siblings) {
+        let (quorum, is_open) = (self.quorum(), self.is_open(client, op));
+        let round = &mut self.quorums.rounds[op];
+        if round.is_storing {
+            return;
+        }
+        self.work += (round.newest.len() + versions.len()) as u64;
+        merge(&mut round.newest, &versions, quorum.versions);
+        round.answered.insert(lane);
+        round.found.push((lane, versions));
+        match round.value {
+            _ if round.answered.len() < quorum.r as usize => {}
+            _ if !is_open => self.repair(client, op),
+            Some(value) => {
+                let highest = round.newest.last().map_or(0, |version| version.stamp.0);
+                self.write(client, op, value, highest + 1);
+            }
+            None if quorum.write_back => {
+                round.is_storing = true;
+                self.begin_phase(client, op);
+            }
+            None => {
+                self.repair(client, op);
+                self.end_round(client, op);
+            }
+        }
+    }
+
+    pub fn on_stored(&mut self, (lane, client): (usize, usize), op: usize) {
+        self.quorums.rounds[op].answered.insert(lane);
+        if self.is_open(client, op) && self.quorums.rounds[op].answered.len() >= self.quorum().w as usize {
+            self.end_round(client, op);
+        }
+    }
+
+    /// A node stores versions as a replica, or as a hint for `home`.
+    pub fn keep(&mut self, lane: usize, home: Option<usize>, key: &str, versions: &[Version]) {
+        let (node, rule) = (lane - self.first_node(), self.quorum().versions);
+        if home.is_some() && self.quorums.hints[node].is_empty() {
+            self.after(HANDOFF, lane, Event::Handoff);
+        }
+        let kept = match home {
+            Some(home) => self.quorums.hints[node].entry((home, key.to_owned())).or_default(),
+            None => self.quorums.data[node].entry(key.to_owned()).or_default(),
+        };
+        self.work += (kept.len() + versions.len()) as u64;
+        if merge(kept, versions, rule) {
+            let (value, home) = (shown(kept), home.map(|home| self.names[home].clone()));
+            self.mark(lane, Tone::Plain, || match home {
+                Some(home) => text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}"),
+                None => stores(key, &value),
+            });
+        }
+    }
+
+    /// The next nodes of the walk stand in for the replicas that are silent.
+    pub fn on_patience(&mut self, client: usize, op: usize) {
+        let round = &self.quorums.rounds[op];
+        let walk: Vec<_> = self.walk(&round.key).collect();
+        let (homes, spares) = walk.split_at(self.quorum().n as usize);
+        let silent: Vec<_> = homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
+        if self.is_open(client, op) {
+            silent.into_iter().zip(spares).for_each(|(home, spare)| self.request(client, op, *spare, Some(home)));
+        }
+    }
+
+    pub fn on_deadline(&mut self, client: usize, op: usize) {
+        if self.is_open(client, op) {
+            self.finish(client, Outcome::Unknown);
+        }
+    }
+
+    pub fn on_handoff(&mut self, lane: usize) {
+        let hints = self.quorums.hints[lane - self.first_node()].clone();
+        if !hints.is_empty() {
+            self.after(HANDOFF, lane, Event::Handoff);
+        }
+        self.work += hints.len() as u64;
+        hints.into_iter().for_each(|((home, key), versions)| self.send(lane, home, Packet::Handoff { key, versions }));
+    }
+
+    pub fn on_handed_off(&mut self, (home, lane): (usize, usize), key: String, versions: &[Version]) {
+        let (node, hint) = (lane - self.first_node(), (home, key));
+        if self.quorums.hints[node].get(&hint).is_some_and(|kept| kept == versions) {
+            self.quorums.hints[node].remove(&hint);
+        }
+    }
+
+    fn is_open(&self, client: usize, op: usize) -> bool {
+        self.clients[client].open.is_some_and(|(open, _)| open == op)
+    }
+
+    fn write(&mut self, client: usize, op: usize, value: u32, stamp: u64) {
+        let round = &mut self.quorums.rounds[op];
+        let context = self.quorums.contexts.entry((client, round.key.clone())).or_default();
+        *context.0.entry(self.names[client].clone()).or_default() += 1;
+        let version = Version { value, stamp: (stamp, op), clock: Arc::new(context.clone()) };
+        self.journal.ranks.insert((round.key.clone(), value), version.stamp);
+        self.quorums.written.push((round.key.clone(), version.clone()));
+        (round.newest, round.is_storing) = (vec![version], true);
+        self.begin_phase(client, op);
+    }
+
+    fn begin_phase(&mut self, client: usize, op: usize) {
+        self.quorums.rounds[op].answered.clear();
+        for lane in self.walk(&self.quorums.rounds[op].key).take(self.quorum().n as usize) {
+            self.request(client, op, lane, None);
+        }
+        if self.quorum().sloppy {
+            self.after(Duration(self.store.clients.timeout.0 / 4), client, Event::Patience(op));
+        }
+    }
+
+    fn request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
+        let round = &self.quorums.rounds[op];
+        let packet = match round.is_storing {
+            true => Packet::Put { op: Some(op), key: round.key.clone(), versions: round.newest.clone(), home },
+            false => Packet::Query { op, key: round.key.clone() },
+        };
+        self.send(client, lane, packet);
+    }
+
+    fn repair(&mut self, client: usize, op: usize) {
+        if !self.quorum().read_repair {
+            return;
+        }
+        let Round { key, newest, found, .. } = self.quorums.rounds[op].clone();
+        let homes: Vec<_> = self.walk(&key).take(self.quorum().n as usize).collect();
+        for (place, (lane, versions)) in found.iter().enumerate() {
+            if *versions != newest && homes.contains(lane) {
+                self.quorums.rounds[op].found[place].1.clone_from(&newest);
+                self.send(
+                    client,
+                    *lane,
+                    Packet::Put { op: None, key: key.clone(), versions: newest.clone(), home: None },
+                );
+            }
+        }
+    }
+
+    fn end_round(&mut self, client: usize, op: usize) {
+        let round = &self.quorums.rounds[op];
+        let context = self.quorums.contexts.entry((client, round.key.clone())).or_default();
+        round.newest.iter().for_each(|version| context.merge(&version.clock));
+        let answer = if round.value.is_some() { Value::Nil } else { shown(&round.newest) };
+        self.finish(client, Outcome::Ok(answer));
+    }
+}
+
+/// Adds the versions that nothing kept replaces, and drops what they replace. True when that changed anything.
+pub(super) fn merge(kept: &mut Siblings, versions: &[Version], rule: Versions) -> bool {
+    let replaces = |new: &Version, old: &Version| match rule {
+        Versions::LastWriterWins => new.stamp >= old.stamp,
+        Versions::Vectors => new.clock.covers(&old.clock),
+    };
+    let mut has_changed = false;
+    for version in versions {
+        let is_kept = kept.iter().any(|old| old.stamp == version.stamp);
+        if !is_kept && !kept.iter().any(|old| replaces(old, version)) {
+            kept.retain(|old| !replaces(version, old));
+            kept.insert(kept.partition_point(|old| old.stamp < version.stamp), version.clone());
+            has_changed = true;
+        }
+    }
+    has_changed
+}
+
+/// What a read returns: 0 for nothing, and a list for siblings.
+pub(super) fn shown(versions: &[Version]) -> Value {
+    match versions {
+        [] => int(0),
+        [one] => int(one.value),
+        siblings => Value::List(siblings.iter().map(|version| int(version.value)).collect()),
+    }
+}
+
+pub(super) fn stores(key: &str, value: &Value) -> Text {
+    text!("stores {key} = {value}", "存入 {key} = {value}")
+}

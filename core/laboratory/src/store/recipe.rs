@@ -1,0 +1,245 @@
+//! Recipes: programs that clients run against the store. The barrier, the queue and the configuration are here; those
+//! in which clients wait in a line are in [`super::line`].
+//!
+//! A client that waits has left a watch. An event can be lost with a link or a leader, so the client also looks again
+//! after `ttl`, as a real one does when it reconnects. A call that can be repeated safely is repeated after a timeout.
+
+use super::call::Call;
+use super::machine::{Command, Item, Reply, Session, int};
+use super::sim::{Event, Sim};
+use super::{Kind, Recipe};
+use crate::timed::USUAL;
+use switchyard_base::clock::Time;
+use switchyard_diagram::{Tone, text};
+use switchyard_history::{Action, Outcome, Value};
+
+/// A timer of a client. One of a session that has ended is ignored.
+#[derive(Clone, Copy)]
+pub(super) enum Cue {
+    Begin,
+    /// The wait that began at this moment is over.
+    Look(Time),
+    Renew,
+    /// The lease may be over by the client's own clock.
+    Lapse,
+    /// The work is done.
+    Worked,
+    /// The resource has not answered this write.
+    Unanswered(usize),
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Phase {
+    #[default]
+    Resting,
+    Calling,
+    /// For a watch, since then.
+    Waiting(Time),
+    Holding,
+    Writing,
+    Leaving,
+    Done,
+}
+
+/// A client's place in its program.
+#[derive(Clone, Default)]
+pub(super) struct Member {
+    pub phase: Phase,
+    /// Its number is that of the round, from 1.
+    pub session: Session,
+    /// The open operation of the history.
+    pub op: Option<usize>,
+    /// When the round began, or when it got what it holds.
+    pub since: Time,
+    /// Its last renewal was sent `ttl` before this, so its lease cannot end earlier.
+    pub lease: Time,
+    /// The token of what it holds, the item that it is taking, or the configuration that it has.
+    pub value: u32,
+    /// An event has come since it last looked.
+    is_notified: bool,
+}
+
+impl Member {
+    pub fn new(client: usize) -> Self {
+        Self { session: Session { client: client as u8, number: 0 }, ..Self::default() }
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.phase == Phase::Done
+    }
+
+    /// The name of its item in this round.
+    pub fn name(&self) -> String {
+        format!("{}.{}", self.session.client, self.session.number)
+    }
+}
+
+impl<'a> Sim<'a> {
+    pub fn recipe(&self) -> &'a Recipe {
+        self.store.recipe.as_ref().expect("only a store with a recipe has members")
+    }
+
+    /// Ends a round, and thinks before the next one.
+    pub fn rest(&mut self, client: usize) {
+        self.calls.retain(|_, call| call.client != client);
+        let (recipe, member) = (self.recipe(), &self.members[client]);
+        let is_watcher = recipe.kind == Kind::Configuration && client > 0;
+        let is_done = if is_watcher { member.value } else { member.session.number } >= recipe.rounds;
+        let session = member.session;
+        self.members[client].phase = if is_done { Phase::Done } else { Phase::Resting };
+        if !is_done {
+            self.agenda.push(self.after_thinking(client), USUAL, client, Event::Cue(Cue::Begin, session));
+        }
+    }
+
+    pub fn crash_member(&mut self, client: usize) {
+        self.end_holding(client);
+        self.calls.retain(|_, call| call.client != client);
+        let (is_at_barrier, member) = (self.recipe().kind == Kind::Barrier, &mut self.members[client]);
+        // The others count on its item, so it comes to the same barrier again.
+        if is_at_barrier && !matches!(member.phase, Phase::Resting | Phase::Done) {
+            member.session.number -= 1;
+        }
+        (member.phase, member.op) = (Phase::Resting, None);
+    }
+
+    pub fn on_cue(&mut self, client: usize, cue: Cue, session: Session) {
+        let member = &self.members[client];
+        match (cue, member.phase) {
+            _ if member.session != session => {}
+            (Cue::Begin, Phase::Resting) => self.begin_recipe(client),
+            (Cue::Look(since), Phase::Waiting(waiting)) if since == waiting => self.look(client),
+            (Cue::Begin | Cue::Look(_), _) => {}
+            _ => self.on_line_cue(client, cue),
+        }
+    }
+
+    pub fn on_notify(&mut self, client: usize) {
+        self.members[client].is_notified = true;
+        if matches!(self.members[client].phase, Phase::Waiting(_)) {
+            self.look(client);
+        }
+    }
+
+    pub fn on_recipe_reply(&mut self, call: Call, reply: Option<Reply>) {
+        let client = call.client;
+        match (self.recipe().kind, &call.command, reply) {
+            (Kind::Lock | Kind::Election | Kind::Semaphore, _, reply) => self.on_line_reply(call, reply),
+            (Kind::Barrier, _, None) | (_, Command::List(_), None) => self.call(client, call.command),
+            (Kind::Barrier, Command::List(_), Some(reply)) => self.at_barrier(client, &reply.items),
+            (Kind::Barrier, _, Some(_)) | (_, Command::Delete(_), Some(Reply { succeeded: false, .. })) => {
+                self.look(client)
+            }
+            (_, Command::List(_), Some(reply)) => match reply.items.first() {
+                Some(head) => {
+                    self.members[client].value = head.value;
+                    self.call(client, Command::Delete(head.path.clone()));
+                }
+                None => self.wait(client),
+            },
+            (_, Command::Fetch(_), reply) => self.on_fetched(client, reply),
+            (_, command, reply) => {
+                let answer =
+                    if matches!(command, Command::Delete(_)) { int(self.members[client].value) } else { Value::Nil };
+                self.close_op(client, reply.map_or(Outcome::Unknown, |_| Outcome::Ok(answer)));
+                self.rest(client);
+            }
+        }
+    }
+
+    /// Reads what the client waits for.
+    pub fn look(&mut self, client: usize) {
+        let member = &mut self.members[client];
+        (member.phase, member.is_notified) = (Phase::Calling, false);
+        let session = member.session;
+        let command = match self.recipe().kind {
+            Kind::Configuration => {
+                self.open_op(client, "read", "config", Action::Read);
+                Command::Fetch(session)
+            }
+            // These watch the item before their own, so that a release wakes one client.
+            Kind::Lock | Kind::Election => Command::List(None),
+            Kind::Semaphore | Kind::Barrier | Kind::Queue => Command::List(Some(session)),
+        };
+        self.call(client, command);
+    }
+
+    pub fn wait(&mut self, client: usize) {
+        if self.members[client].is_notified {
+            return self.look(client);
+        }
+        self.members[client].phase = Phase::Waiting(self.now);
+        self.after(self.recipe().ttl, client, Event::Cue(Cue::Look(self.now), self.members[client].session));
+    }
+
+    pub fn open_op(&mut self, client: usize, name: &'static str, key: &str, action: Action) {
+        self.members[client].op = Some(self.ask(client, name, key, action));
+    }
+
+    pub fn close_op(&mut self, client: usize, outcome: Outcome) {
+        if let Some(op) = self.members[client].op.take() {
+            self.answer(op, outcome);
+        }
+    }
+
+    fn begin_recipe(&mut self, client: usize) {
+        let member = &mut self.members[client];
+        member.session.number += 1;
+        (member.phase, member.since) = (Phase::Calling, self.now);
+        let (name, round) = (member.name(), member.session.number);
+        match self.recipe().kind {
+            Kind::Lock | Kind::Election | Kind::Semaphore => self.join_line(client),
+            Kind::Barrier => {
+                self.mark(client, Tone::Plain, || text!("arrives at barrier {round}", "到达第 {round} 道屏障"));
+                self.journal.arrived.insert((round, client));
+                self.call(client, Command::Create { name, value: 0, owner: None });
+            }
+            Kind::Queue if client < self.clients.len().div_ceil(2) => {
+                self.value += 1;
+                self.open_op(client, "enqueue", "queue", Action::Add(int(self.value)));
+                self.call(client, Command::Create { name, value: self.value, owner: None });
+            }
+            Kind::Queue => {
+                self.open_op(client, "dequeue", "queue", Action::Take);
+                self.look(client);
+            }
+            Kind::Configuration if client == 0 => {
+                self.open_op(client, "write", "config", Action::Write(int(round)));
+                self.call(client, Command::Publish(round));
+            }
+            Kind::Configuration => self.look(client),
+        }
+    }
+
+    /// Items stay, and a client adds its next one only after it has passed; so their number tells when all have
+    /// arrived.
+    fn at_barrier(&mut self, client: usize, items: &[Item]) {
+        let (round, since) = (self.members[client].session.number, self.members[client].since);
+        if items.len() < round as usize * self.clients.len() {
+            return self.wait(client);
+        }
+        self.span(client, since..self.now, Tone::Plain, || text!("waits", "等待"));
+        self.mark(client, Tone::Good, || text!("passes barrier {round}", "通过第 {round} 道屏障"));
+        self.journal.grants += 1;
+        if let Some(late) = (0..self.clients.len()).find(|other| !self.journal.arrived.contains(&(round, *other))) {
+            let (name, late) = (&self.names[client], &self.names[late]);
+            let words =
+                text!("{name} passes the barrier before {late} arrives.", "{late} 尚未到达，{name} 就通过了屏障。");
+            self.breach("barrier", words);
+        }
+        self.rest(client);
+    }
+
+    fn on_fetched(&mut self, client: usize, reply: Option<Reply>) {
+        let Some(reply) = reply else {
+            self.close_op(client, Outcome::Unknown);
+            return self.look(client);
+        };
+        let value = reply.items.first().map_or(0, |item| item.value);
+        self.close_op(client, Outcome::Ok(int(value)));
+        if std::mem::replace(&mut self.members[client].value, value) != value {
+            self.mark(client, Tone::Good, || text!("uses version {value}", "改用第 {value} 版配置"));
+        }
+        if value >= self.recipe().rounds { self.rest(client) } else { self.wait(client) }
+    }
+}

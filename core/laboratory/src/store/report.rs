@@ -1,0 +1,260 @@
+//! The end of a run: what was lost, whether replicas agree, and the recording with its facts.
+
+use super::condition::{Condition, WORK};
+use super::journal::DRAWN_MAX;
+use super::line::FENCING;
+use super::machine::int;
+use super::quorum::{Siblings, Version, merge, shown};
+use super::sim::{End, Sim};
+use super::{Kind, Level, Versions};
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::clock::Duration;
+use switchyard_base::order::Sort as _;
+use switchyard_diagram::{Broken, Recording, Scale, Text, text};
+use switchyard_history::{Access, Action, Consistency, Operation, Question, Value, Work, staleness};
+
+impl Sim<'_> {
+    pub fn recording(mut self) -> Recording {
+        let (facts, broken, eventual) = (self.facts(), self.unshown_breach(), self.eventual());
+        // Idle timers may have run long after the last thing that is drawn.
+        let arrivals = self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
+        let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
+        (0..self.members.len()).for_each(|client| self.end_holding(client));
+        self.now.0 = last as u64;
+        (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
+        let (history, question) = (self.history(), self.question(Work::DEFAULT).or(eventual));
+        let (mut messages, mut spans) = (self.journal.messages, self.journal.spans);
+        messages.order_by_key(|message| message.sent);
+        spans.retain(|span| span.from <= span.to);
+        spans.order_by_key(|span| span.from);
+        let (lanes, marks) = (self.names.to_vec(), self.journal.marks);
+        Recording {
+            scale: Scale::Microseconds,
+            causes: Vec::new(),
+            lanes,
+            marks,
+            messages,
+            spans,
+            history,
+            question,
+            broken,
+            facts,
+        }
+    }
+
+    /// The question of a store that promises only eventual consistency. Its answer is yes where the replicas end equal.
+    fn eventual(&self) -> Option<Question> {
+        let work = if self.converged() == Some(true) { Work::DEFAULT } else { Work(0) };
+        let question = Question { consistency: Consistency::EVENTUAL, bound: staleness::Bound::default(), work };
+        (self.store.promised() == Level::Eventual).then_some(question)
+    }
+
+    /// Whether all replicas of each key are equal. None unless the run has settled with every fault mended: eventual
+    /// consistency promises nothing before that.
+    pub fn converged(&self) -> Option<bool> {
+        if !self.has_healed() {
+            return None;
+        }
+        let Some(quorum) = &self.store.quorum else { return self.logs_agree() };
+        Some(self.newest().iter().all(|(key, newest)| {
+            let kept = |lane: usize| self.quorums.data[lane - self.first_node()].get(*key);
+            self.walk(key).take(quorum.n as usize).all(|lane| kept(lane) == Some(newest))
+        }))
+    }
+
+    /// The acknowledged writes that lost to a write which was answered before they began, or to a change of the log.
+    pub fn lost(&self) -> Vec<&Operation> {
+        let entries = &self.journal.entries;
+        let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
+        let is_lost = |(key, write): &&(String, Version)| {
+            let beats = |older: &Version| match quorum.versions {
+                Versions::LastWriterWins => older.stamp > write.stamp,
+                Versions::Vectors => older.clock.covers(&write.clock),
+            };
+            let is_older = |other: &Version| entries[other.stamp.1].precedes(&entries[write.stamp.1]);
+            self.quorums.written.iter().any(|(own, other)| is_older(other) && own == key && beats(other))
+        };
+        self.acknowledged().filter(is_lost).map(|(_, write)| &entries[write.stamp.1]).collect()
+    }
+
+    /// Another entry has taken a write's place, or the log of the last leader ends before it.
+    fn lost_from_log(&self) -> Vec<&Operation> {
+        let end = self.current_leader().filter(|_| self.has_healed()).map_or(u64::MAX, |leader| leader.applied.0);
+        let beyond = self.journal.ranks.iter().filter(|(_, (index, _))| *index > end).map(|(write, _)| write);
+        let gone: BTreeSet<_> =
+            beyond.chain(&self.journal.replaced).map(|(key, value)| (key.as_str().into(), int(*value))).collect();
+        let is_gone = |key: &Value, value: &Value| gone.contains(&(key.clone(), value.clone()));
+        let is_lost = |entry: &&Operation| match &entry.action {
+            _ if entry.answer().is_none_or(|answer| *answer == Value::Flag(false)) => false,
+            Action::Write(value) | Action::Cas(_, value) => is_gone(&entry.key, value),
+            _ => {
+                entry.accesses().iter().any(|access| matches!(access, Access::Write(key, value) if is_gone(key, value)))
+            }
+        };
+        self.journal.entries.iter().filter(is_lost).collect()
+    }
+
+    fn has_healed(&self) -> bool {
+        self.ended == Some(End::Settled) && self.is_whole()
+    }
+
+    fn acknowledged(&self) -> impl Iterator<Item = &(String, Version)> {
+        self.quorums.written.iter().filter(|(_, write)| self.journal.entries[write.stamp.1].answered.is_some())
+    }
+
+    /// What each key would be if all nodes met.
+    fn newest(&self) -> BTreeMap<&String, Siblings> {
+        let hints = self.quorums.hints.iter().flatten().map(|((_, key), versions)| (key, versions));
+        let mut newest = BTreeMap::<_, Siblings>::new();
+        for (key, versions) in self.quorums.data.iter().flatten().chain(hints) {
+            merge(newest.entry(key).or_default(), versions, self.quorum().versions);
+        }
+        newest.retain(|_, versions| !versions.is_empty());
+        newest
+    }
+
+    /// The first violation that the verdict on the history does not show.
+    fn unshown_breach(&self) -> Option<Broken> {
+        let (is_shown, promised) = (self.shows_failure(self.question(WORK)), self.store.promised());
+        let noted = self.journal.broken.iter().find(|broken| broken.promise != FENCING || !is_shown);
+        if noted.is_some() || is_shown || !self.members.is_empty() || !self.holds(Condition::Not(promised)) {
+            return noted.cloned();
+        }
+        let Text { en, zh } = promised.breach();
+        let (promise, text) = match promised {
+            Level::Eventual => ("eventual", differ()),
+            _ => ("session", text!("In the store's own order of writes, {en}.", "按存储自身的写入顺序，{zh}。")),
+        };
+        Some(Broken { promise, at: self.now.0 as i64, text })
+    }
+
+    fn facts(&self) -> Vec<Text> {
+        let mut facts = if self.members.is_empty() { self.data_facts() } else { self.recipe_facts() };
+        let (timeouts, now) = (self.journal.timeouts, Duration(self.now.0));
+        if timeouts > 0 {
+            facts.push(text!(
+                "Operations that timed out, and may or may not have happened: {timeouts}.",
+                "有 {timeouts} 个操作超时，无法确定是否生效。",
+            ));
+        }
+        match self.ended {
+            Some(End::Bound) => facts.push(text!(
+                "The run was cut off at {now}, at the bound on its length.",
+                "运行在 {now} 达到长度上限，已被截断。",
+            )),
+            Some(End::Until) if self.idle.is_none() => {
+                facts.push(text!("The time was over before the clients were done.", "客户端尚未完成，运行时间已到。"));
+            }
+            _ => {}
+        }
+        if self.journal.messages.len().max(self.journal.marks.len()) >= DRAWN_MAX {
+            facts.push(text!(
+                "Only the first {DRAWN_MAX} messages and marks are kept.",
+                "只保留前 {DRAWN_MAX} 条消息和标记。"
+            ));
+        }
+        facts
+    }
+
+    fn data_facts(&self) -> Vec<Text> {
+        let mut facts = self.verdict_facts();
+        let lost = self.lost().len();
+        if lost > 0 || self.store.quorum.is_some() {
+            facts.push(text!("Acknowledged writes that were lost: {lost}.", "已确认却丢失的写入：{lost} 次。"));
+        }
+        if self.store.quorum.is_some() {
+            let newest = self.newest();
+            let is_known =
+                |key, write: &Version| newest.get(key).into_iter().flatten().any(|it| it.clock.covers(&write.clock));
+            let unseen = self.acknowledged().filter(|(key, write)| !is_known(key, write)).count();
+            facts.push(text!(
+                "Acknowledged writes that a concurrent write replaced: {unseen}.",
+                "已确认却被并发写入覆盖的写入：{unseen} 次。",
+            ));
+            for (key, siblings) in newest.iter().filter(|(_, versions)| versions.len() > 1).take(3) {
+                let values = shown(siblings);
+                facts.push(text!("{key} ends with the siblings {values}.", "{key} 最终保留了并存版本 {values}。"));
+            }
+        }
+        if self.store.promised() == Level::Eventual && self.converged().is_none() {
+            facts.push(text!(
+                "The replicas were not compared: the run ends before every fault is mended and they have settled.",
+                "未比较各副本：运行结束时故障尚未全部恢复，或副本尚未稳定。",
+            ));
+        }
+        if self.store.nodes() > 1 {
+            facts.extend(self.converged().map(|are_equal| match are_equal {
+                true => text!("At the end all replicas are equal.", "结束时所有副本一致。"),
+                false => differ(),
+            }));
+        }
+        facts
+    }
+
+    /// What the history shows besides the verdict on its promise.
+    fn verdict_facts(&self) -> Vec<Text> {
+        let (Some(history), promised) = (self.history(), self.store.promised()) else { return Vec::new() };
+        let mut facts = Vec::new();
+        let lags = staleness::lags(&history, WORK).ok().flatten().unwrap_or_default();
+        let stale: Vec<_> = lags.iter().filter(|lag| lag.versions > 0).map(|lag| lag.behind as u64).collect();
+        if let Some(behind) = stale.iter().max() {
+            let (count, reads, behind) = (stale.len(), lags.len(), Duration(behind.div_ceil(100) * 100));
+            facts.push(text!(
+                "Stale reads: {count} of {reads}, up to {behind} behind.",
+                "{reads} 次读取中有 {count} 次读到旧值，最多落后 {behind}。",
+            ));
+        }
+        let is_broken = self.holds(Condition::Not(promised));
+        let stronger = promised.stronger().filter(|level| self.store.is_traceable() || !level.needs_plain_operations());
+        if let Some(stronger) = stronger.filter(|level| !is_broken && self.holds(Condition::Not(*level))) {
+            let Text { en, zh } = stronger.breach();
+            facts.push(text!("A stronger model would not hold: {en}.", "更强的一致性模型则不成立：{zh}。"));
+        }
+        if !is_broken && self.shows_failure(self.question(WORK)) {
+            facts.push(text!(
+                "The store did not order writes as they were called; in its own order the guarantee holds.",
+                "存储对写入的排序与调用顺序不同；按存储自身的顺序，该保证成立。",
+            ));
+        }
+        facts
+    }
+
+    fn recipe_facts(&self) -> Vec<Text> {
+        let (grants, most, refused) = (self.journal.grants, self.journal.holders_max, self.journal.refused);
+        let recipe = self.recipe();
+        match recipe.kind {
+            Kind::Lock => vec![text!(
+                "Grants of the lock: {grants}. Writes refused for an old token: {refused}.",
+                "锁共授予 {grants} 次；因令牌过旧而被拒绝的写入：{refused} 次。",
+            )],
+            Kind::Election => vec![text!(
+                "Elections: {grants}. Most leaders at one moment: {most}.",
+                "共选举 {grants} 次；同一时刻最多有 {most} 个领导者。",
+            )],
+            Kind::Semaphore => vec![text!(
+                "Permits granted: {grants}. Most holders at one moment: {most}.",
+                "许可共授予 {grants} 次；同一时刻最多有 {most} 个持有者。",
+            )],
+            Kind::Barrier if self.journal.broken.is_empty() => vec![text!(
+                "Passages of the barrier: {grants}, none before all clients had arrived.",
+                "屏障共放行 {grants} 次，每次都在所有客户端到齐之后。",
+            )],
+            Kind::Barrier | Kind::Queue => Vec::new(),
+            Kind::Configuration => {
+                let watchers = self.members.len() - 1;
+                let current = self.members[1..].iter().filter(|member| member.value == recipe.rounds).count();
+                vec![text!(
+                    "Watchers that end with the last version: {current} of {watchers}.",
+                    "{watchers} 个监听者中有 {current} 个最终用上了最新版本。",
+                )]
+            }
+        }
+    }
+}
+
+fn differ() -> Text {
+    text!(
+        "Replicas differ at the end, although every fault is mended and the writes have ended.",
+        "故障均已恢复，写入也已结束，副本最终仍不一致。",
+    )
+}

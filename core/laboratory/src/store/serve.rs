@@ -1,0 +1,167 @@
+//! The server side of a node: proposals, reads that wait for a revision, and the expiry of leases.
+
+use super::call::Need;
+use super::host::Proposal;
+use super::machine::{Command, Reply, Session, int};
+use super::network::Packet;
+use super::quorum::stores;
+use super::script::Op;
+use super::sim::{Event, Sim};
+use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_consensus::{
+    self as consensus, Index, Plan, Protocol as _, Reads, Request, RequestId, Response, Settings as _, Stamp,
+};
+use switchyard_diagram::{Tone, text};
+
+/// A call that a node has taken.
+#[derive(Clone)]
+pub(super) struct Asked {
+    client: usize,
+    is_idle: bool,
+    /// The key of a read.
+    key: Option<String>,
+    /// What has to be applied before a read is answered; none until the protocol has said so.
+    ready: Option<(Index, i64, Time)>,
+}
+
+impl Sim<'_> {
+    pub fn on_ask(&mut self, (client, lane): (usize, usize), ticket: u64, command: Command, need: Need) {
+        let key = if let Command::Data(Op::Read(key)) = &command { Some(key.clone()) } else { None };
+        let ready = match need {
+            Need::Replica { revision, closed } => Some((Index::ZERO, revision, closed)),
+            Need::Leader => (self.plan == Plan::None).then_some((Index::ZERO, 0, Time::ZERO)),
+        };
+        let is_read = key.is_some();
+        self.node_mut(lane).asked.insert(ticket, Asked { client, is_idle: command.is_idle(), key, ready });
+        if !is_read {
+            self.propose(lane, ticket, command);
+        } else if ready.is_some() {
+            self.answer_reads(lane);
+        } else {
+            let leases = self.plan.params().is_some_and(|params| params.abilities().leases);
+            let read = Request::ReadAs(RequestId(ticket), if leases { Reads::Lease } else { Reads::ReadIndex });
+            self.step(lane, false, |replica, out| replica.on_request(read, out));
+        }
+    }
+
+    pub fn on_response(&mut self, lane: usize, response: Response) {
+        let (ticket, leader) = match response {
+            Response::ReadAt { id, index } => {
+                let asked = self.node_mut(lane).asked.get_mut(&id.0);
+                return asked.into_iter().for_each(|asked| asked.ready = Some((index, 0, Time::ZERO)));
+            }
+            Response::NotLeader { id, leader } => (id.0, leader.map(|leader| leader.index())),
+            Response::Refused { id, .. } => (id.0, None),
+            Response::Proposed { .. } | Response::Transferring { .. } => return,
+        };
+        if let Some(Asked { client, is_idle, .. }) = self.node_mut(lane).asked.remove(&ticket) {
+            self.send(lane, client, Packet::NotLeader { ticket, leader, is_idle });
+        }
+    }
+
+    pub fn answer_reads(&mut self, lane: usize) {
+        let node = self.node(lane);
+        let is_ready = |(index, revision, closed)| {
+            node.applied >= index && node.machine.etcd.revision() >= revision && node.machine.closed >= closed
+        };
+        let ready = node.asked.iter().filter(|(_, asked)| asked.ready.is_some_and(is_ready));
+        let replies: Vec<_> =
+            ready.filter_map(|(ticket, asked)| Some((*ticket, node.machine.read(asked.key.as_ref()?)))).collect();
+        self.work += node.asked.len() as u64 / 32;
+        replies.into_iter().for_each(|(ticket, reply)| self.reply(lane, ticket, reply));
+    }
+
+    /// Applies the entry at `index`; the protocol's own entries have no proposal.
+    pub fn apply(&mut self, lane: usize, index: Index, proposal: Option<&Arc<Proposal>>) {
+        self.work += 1;
+        self.node_mut(lane).applied = index;
+        self.compare_with_chosen(lane, index, proposal);
+        let Some(Proposal { ticket, at, command }) = proposal.map(|proposal| &**proposal) else { return };
+        let (machine, mut woken) = (Arc::make_mut(&mut self.node_mut(lane).machine), Vec::new());
+        machine.closed = machine.closed.max(*at);
+        let reply = machine.apply(command, &mut woken);
+        // A create looks through the directory, like a list.
+        self.work += if matches!(command, Command::Create { .. }) { 16 } else { 2 * reply.items.len() as u64 };
+        match command {
+            Command::Data(op) if reply.succeeded => {
+                for (key, value) in op.writes() {
+                    self.journal.ranks.insert((key.clone(), value), (index.0, 0));
+                    self.mark(lane, Tone::Plain, || stores(key, &int(value)));
+                }
+            }
+            Command::Open(session) | Command::Renew(session) if self.leads(lane) => self.watch_lease(lane, *session),
+            Command::Expire(session, _) if reply.succeeded && self.leads(lane) => {
+                let client = self.names[usize::from(session.client)].clone();
+                self.mark(lane, Tone::Fault, || text!("ends the lease of {client}", "判定 {client} 的租约到期"));
+            }
+            _ => {}
+        }
+        self.reply(lane, *ticket, reply);
+        if self.leads(lane) {
+            woken.into_iter().for_each(|client| self.send(lane, client, Packet::Notify));
+        }
+    }
+
+    /// A new leader does not know when sessions were renewed, and gives each its whole time, as etcd does.
+    pub fn start_leading(&mut self, lane: usize) {
+        let sessions: Vec<_> = self.node(lane).machine.sessions.keys().copied().collect();
+        sessions.into_iter().for_each(|session| self.watch_lease(lane, session));
+    }
+
+    pub fn on_expire(&mut self, lane: usize, session: Session, renewal: u64) {
+        if self.leads(lane) && self.node(lane).machine.sessions.get(&session) == Some(&renewal) {
+            self.propose(lane, 0, Command::Expire(session, renewal));
+            self.watch_lease(lane, session);
+        }
+    }
+
+    /// The leader stamps the log with the time, so that a replica knows how stale it is when no client writes.
+    pub fn on_tick(&mut self, lane: usize) {
+        self.after(Duration(self.store.staleness.0 / 4), lane, Event::Tick);
+        if self.leads(lane) {
+            self.propose(lane, 0, Command::Tick);
+        }
+    }
+
+    fn watch_lease(&mut self, lane: usize, session: Session) {
+        if let Some((recipe, renewal)) = self.store.recipe.as_ref().zip(self.node(lane).machine.sessions.get(&session))
+        {
+            self.after(recipe.ttl, lane, Event::Expire(session, *renewal));
+        }
+    }
+
+    fn propose(&mut self, lane: usize, ticket: u64, command: Command) {
+        let is_idle = command.is_idle();
+        let command = Arc::new(Proposal { ticket, at: self.now, command });
+        if self.plan == Plan::None {
+            self.apply(lane, self.node(lane).applied.next(), Some(&command));
+            return self.answer_reads(lane);
+        }
+        let proposal = consensus::Proposal { id: RequestId(ticket), stamp: Stamp::default(), command };
+        self.step(lane, is_idle, |replica, out| replica.on_request(Request::Propose(proposal), out));
+    }
+
+    fn reply(&mut self, lane: usize, ticket: u64, reply: Reply) {
+        if let Some(Asked { client, is_idle, .. }) = self.node_mut(lane).asked.remove(&ticket) {
+            self.send(lane, client, Packet::Reply { ticket, reply, is_idle });
+        }
+    }
+
+    /// A protocol with a mistake, or one that has lost its log, may apply two entries at one place.
+    fn compare_with_chosen(&mut self, lane: usize, index: Index, proposal: Option<&Arc<Proposal>>) {
+        let chosen = self.chosen.entry(index).or_insert_with(|| proposal.cloned());
+        if chosen.as_ref() == proposal {
+            return;
+        }
+        if let Some(Command::Data(op)) = chosen.as_ref().map(|chosen| &chosen.command) {
+            self.journal.replaced.extend(op.writes().into_iter().map(|(key, value)| (key.clone(), value)));
+        }
+        let name = &self.names[lane];
+        let words = text!(
+            "{name} applies an entry at index {index} that differs from the one applied there before.",
+            "{name} 在日志位置 {index} 应用的条目与此前在该位置应用的不同。",
+        );
+        self.breach("state_machine_safety", words);
+    }
+}

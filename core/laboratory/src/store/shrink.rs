@@ -1,0 +1,143 @@
+//! Shrinking a counterexample: delta debugging over the steps of the script.
+//!
+//! Drawn operations are written into the script first. When no step can go under the same seed, other seeds are tried
+//! for the script without it: a fault often stands for delays that can also arise at random.
+
+use super::condition::Condition;
+use super::sim::Sim;
+use super::{Clients, Step, Store};
+use crate::shrink::shrink;
+use switchyard_base::clock::Time;
+use switchyard_base::order::Sort as _;
+use switchyard_base::rng::Rng;
+
+/// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest counterexample so far is the result.
+const BUDGET: u64 = 1_000_000;
+/// What other seeds may cost for a script without one step, and for one without all its faults.
+const STEP_BUDGET: u64 = 4_000;
+const FAULTS_BUDGET: u64 = 50_000;
+/// Other seeds are tried once the script is this short.
+const RESEEDED_STEPS_MAX: usize = 12;
+
+/// A store and a seed under which the condition holds.
+pub(super) struct Shrinker {
+    pub store: Store,
+    pub seed: u64,
+    condition: Condition,
+    spent: u64,
+}
+
+impl Shrinker {
+    pub fn new(store: Store, seed: u64, condition: Condition) -> Self {
+        Self { store, seed, condition, spent: 0 }
+    }
+
+    pub fn shrink(&mut self) {
+        self.write_out();
+        self.remove_steps();
+        while self.lower_a_count() || self.remove_with_another_seed() {
+            self.remove_steps();
+        }
+    }
+
+    /// Takes the candidate if it is valid and the condition holds in it.
+    fn attempt(&mut self, candidate: &Store, seed: u64) -> bool {
+        self.spent += 1;
+        if self.spent >= BUDGET || candidate.check().is_err() {
+            return false;
+        }
+        let mut sim = Sim::new(candidate, seed);
+        sim.run_to(Time::NEVER);
+        self.spent += sim.cost();
+        let holds = sim.holds(self.condition);
+        if holds {
+            (self.store, self.seed) = (candidate.clone(), seed);
+        }
+        holds
+    }
+
+    fn write_out(&mut self) {
+        let mut sim = Sim::recorded(&self.store, self.seed);
+        sim.run_to(Time::NEVER);
+        let faults = self.store.script.iter().filter(|step| step.client.is_none()).cloned();
+        let mut script: Vec<Step> = faults.chain(sim.journal.steps).collect();
+        script.order_by_key(|step| step.at);
+        let mut candidate = Store { script, ..self.store.clone() };
+        if candidate.recipe.is_none() {
+            let Clients { count, timeout, .. } = candidate.clients;
+            candidate.clients = Clients { count, timeout, ..Clients::default() };
+        }
+        self.attempt(&candidate, self.seed);
+    }
+
+    fn without(&self, place: usize) -> Store {
+        let mut candidate = self.store.clone();
+        candidate.script.remove(place);
+        candidate
+    }
+
+    fn remove_steps(&mut self) {
+        let whole = self.store.clone();
+        shrink((0..whole.script.len()).collect(), &mut |kept: &[usize]| {
+            let script = || kept.iter().map(|place| whole.script[*place].clone()).collect();
+            self.spent < BUDGET && self.attempt(&Store { script: script(), ..whole.clone() }, self.seed)
+        });
+    }
+
+    fn remove_with_another_seed(&mut self) -> bool {
+        let (steps, mut faultless) = (self.store.script.len(), self.store.clone());
+        faultless.script.retain(|step| step.client.is_some());
+        // Quorums have no timer that a fault must outlast, so slow messages can nearly always stand for it.
+        let budget = if self.store.quorum.is_some() { BUDGET } else { FAULTS_BUDGET };
+        steps <= RESEEDED_STEPS_MAX
+            && ((0..steps).any(|place| self.reseed(&self.without(place), STEP_BUDGET))
+                || (1..steps).contains(&faultless.script.len()) && self.reseed(&faultless, budget))
+    }
+
+    fn reseed(&mut self, candidate: &Store, budget: u64) -> bool {
+        let end = (self.spent + budget).min(BUDGET);
+        let mut seed = 0;
+        while self.spent < end {
+            if self.attempt(&closer(candidate, seed), seed) {
+                return true;
+            }
+            seed += 1;
+        }
+        false
+    }
+
+    /// One client less, half the drawn operations, or half the rounds of a recipe.
+    fn lower_a_count(&mut self) -> bool {
+        let changes: [fn(&mut Store); 3] = [
+            |store| store.clients.count -= 1,
+            |store| store.clients.operations /= 2,
+            |store| store.recipe.iter_mut().for_each(|recipe| recipe.rounds /= 2),
+        ];
+        changes.into_iter().any(|change| {
+            let mut candidate = self.store.clone();
+            change(&mut candidate);
+            candidate != self.store && self.attempt(&candidate, self.seed)
+        })
+    }
+}
+
+/// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4 … 2,048 ms; an odd
+/// one scatters the steps over at most 128 ms, in any order and among any clients.
+fn closer(store: &Store, seed: u64) -> Store {
+    let (mut closer, mut rng) = (store.clone(), Rng::stream(seed, "gaps"));
+    let start = store.script.first().map_or(0, |step| step.at.0);
+    if seed.is_multiple_of(2) {
+        for (place, pair) in store.script.windows(2).enumerate() {
+            let gap = pair[1].at.0.saturating_sub(pair[0].at.0).min(1_000 << (seed / 2 % 12));
+            closer.script[place + 1].at = Time(closer.script[place].at.0 + gap);
+        }
+    } else {
+        closer.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
+        let names = store.lanes();
+        for client in closer.script.iter_mut().filter_map(|step| step.client.as_mut()) {
+            client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);
+        }
+        closer.script.order_by_key(|step| step.at);
+    }
+    closer
+}

@@ -1,0 +1,269 @@
+//! The event loop. A [`Sim`] can be cloned at any moment, and another seed gives the clone another future.
+//!
+//! Clients, nodes and the resource are lanes, in that order. At one instant faults come first, then messages and
+//! timers, then the calls of the clients in their order; so an operation that is written into the script runs as it did
+//! when it was drawn.
+
+use super::call::Call;
+use super::host::{Node, Proposal};
+use super::journal::{Detail, Journal};
+use super::machine::Session;
+use super::network::{Link, Packet};
+use super::quorum::Quorums;
+use super::recipe::{Cue, Member};
+use super::workload::Client;
+use super::{Level, Store};
+use crate::timed::{EventQueue, USUAL};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::{KeySampler, Sampler};
+use switchyard_base::rng::Rng;
+use switchyard_consensus::{Alarm, AnyTimer, Index, Named as _, Plan};
+use switchyard_history::store::lock::Resource;
+
+/// A run is cut off after this much work: a unit for each event, and for each item that an event copies.
+const WORK_MAX: u64 = 120_000;
+/// A run is cut off when the history has this many operations.
+const HISTORY_MAX: usize = 2_000;
+/// How long replicas get to catch up after the last operation and the last fault.
+const SETTLE: Duration = Duration::from_secs(3);
+
+#[derive(Clone)]
+pub(super) enum Event {
+    /// A step of the script, by its place.
+    Step(usize),
+    /// A message, with its place in the recording.
+    Deliver {
+        from: usize,
+        sent: Time,
+        line: Option<usize>,
+        packet: Packet,
+    },
+    /// A client begins, or begins again after a crash.
+    Start,
+    /// A client calls its next drawn operation.
+    Draw,
+    /// An operation of a quorum has waited long enough for its replicas, or for its answer.
+    Patience(usize),
+    Deadline(usize),
+    Handoff,
+    /// A call to the log, by its ticket, is sent again or given up.
+    Retry(u64),
+    Timeout(u64),
+    /// A timer of the protocol, with the number of the event that stands for it.
+    Timer(AnyTimer, u64),
+    Synced,
+    Tick,
+    /// A session has gone without renewal since the renewal with this number.
+    Expire(Session, u64),
+    Cue(Cue, Session),
+}
+
+/// What a draw decides; each has its own numbers.
+#[derive(Clone, Copy)]
+pub(super) enum Dice {
+    Latency,
+    Timer,
+    Think,
+    Operation,
+    Replica,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Lane {
+    /// Since when it is crashed.
+    pub down: Option<Time>,
+    pub paused: Option<Time>,
+    /// What came while it was paused.
+    pub deferred: Vec<Event>,
+}
+
+#[derive(Clone)]
+pub(super) struct Sim<'a> {
+    pub store: &'a Store,
+    pub seed: u64,
+    pub now: Time,
+    pub names: Arc<[String]>,
+    pub plan: Plan,
+    pub latency: Sampler,
+    pub think: Sampler,
+    pub keys: KeySampler,
+    pub agenda: EventQueue<Event, AnyTimer>,
+    pub work: u64,
+    pub lanes: Vec<Lane>,
+    /// By sender and receiver.
+    pub links: Vec<Vec<Link>>,
+    pub clients: Vec<Client>,
+    /// How many operations are yet to be drawn, and the last value that was drawn.
+    pub undrawn: u32,
+    pub value: u32,
+    pub steps_left: usize,
+    pub quorums: Quorums,
+    /// Empty with quorums.
+    pub nodes: Vec<Node>,
+    /// What was applied first at each place of the log, on any node.
+    pub chosen: BTreeMap<Index, Option<Arc<Proposal>>>,
+    pub calls: BTreeMap<u64, Call>,
+    pub tickets: u64,
+    /// Empty without a recipe.
+    pub members: Vec<Member>,
+    pub resource: Resource,
+    pub journal: Journal,
+    /// Since when clients and script have nothing left to do.
+    pub idle: Option<Time>,
+    pub ended: Option<End>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum End {
+    /// Nothing more would have happened.
+    Settled,
+    Until,
+    Bound,
+}
+
+impl<'a> Sim<'a> {
+    /// A run that keeps its history only. The store has passed its check.
+    pub fn new(store: &'a Store, seed: u64) -> Self {
+        Self::with(store, seed, Journal::new(store, Detail::History))
+    }
+
+    /// A run that keeps messages, marks and spans too.
+    pub fn recorded(store: &'a Store, seed: u64) -> Self {
+        Self::with(store, seed, Journal::new(store, Detail::Drawn))
+    }
+
+    fn with(store: &'a Store, seed: u64, journal: Journal) -> Self {
+        let names: Arc<[String]> = store.lanes().into();
+        let (count, clients) = (names.len(), store.clients.count as usize);
+        let sampler = |distribution| Sampler::new(distribution).expect("the store has passed its check");
+        let scripted = store.script.iter().filter_map(|step| step.op()?.writes().iter().map(|write| write.1).max());
+        let fences = store.recipe.as_ref().is_some_and(|recipe| recipe.fencing);
+        let mut sim = Self {
+            store,
+            seed,
+            now: Time::ZERO,
+            names,
+            plan: store.plan(),
+            latency: sampler(&store.network.latency),
+            think: sampler(&store.clients.think),
+            keys: KeySampler::new(&store.clients.keys),
+            agenda: EventQueue::new(),
+            work: (count * count / 8 + store.script.len()) as u64,
+            lanes: vec![Lane::default(); count],
+            links: vec![vec![Link::default(); count]; count],
+            clients: vec![Client::default(); clients],
+            undrawn: store.clients.operations,
+            value: scripted.max().unwrap_or(0),
+            steps_left: store.script.len(),
+            quorums: Quorums::new(store),
+            nodes: if store.quorum.is_some() { Vec::new() } else { vec![Node::new(store); store.nodes()] },
+            chosen: BTreeMap::new(),
+            calls: BTreeMap::new(),
+            tickets: 0,
+            members: store.recipe.iter().flat_map(|_| (0..clients).map(Member::new)).collect(),
+            resource: if fences { Resource::Fenced(0) } else { Resource::Trusting },
+            journal,
+            idle: None,
+            ended: None,
+        };
+        for (place, step) in store.script.iter().enumerate() {
+            let client = step.client.as_ref().and_then(|name| sim.lane(name));
+            sim.agenda.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(place));
+        }
+        for client in 0..clients {
+            sim.after(store.clients.start, client, Event::Start);
+        }
+        sim.found();
+        sim
+    }
+
+    /// Handles everything before `end`, unless the run ends earlier.
+    pub fn run_to(&mut self, end: Time) {
+        while self.ended.is_none() {
+            let next = self.agenda.next_time();
+            self.ended = self.end(next);
+            if self.ended.is_some() || next >= Some(end) {
+                return;
+            }
+            let Some((at, lane, event)) = self.agenda.pop() else { return };
+            self.now = at;
+            self.work += 1;
+            self.handle(lane, event);
+            let is_idle = self.steps_left == 0 && (0..self.clients.len()).all(|client| self.is_done(client));
+            self.idle = is_idle.then(|| self.idle.unwrap_or(self.now));
+        }
+    }
+
+    fn end(&self, next: Option<Time>) -> Option<End> {
+        let Some(next) = next else { return Some(End::Settled) };
+        // The timers of a protocol never stop; quorums run until no message is left.
+        let is_settled = |idle| self.store.quorum.is_none() && self.logs_agree() == Some(true) || next > idle + SETTLE;
+        if self.idle.is_some_and(is_settled) {
+            Some(End::Settled)
+        } else if next.0 > self.store.until.0 {
+            Some(End::Until)
+        } else {
+            (self.work >= WORK_MAX || self.journal.entries.len() >= HISTORY_MAX).then_some(End::Bound)
+        }
+    }
+
+    pub fn handle(&mut self, lane: usize, event: Event) {
+        let is_on_time = matches!(event, Event::Timer(timer, _) if timer.alarm() == Alarm::Expiry);
+        match event {
+            Event::Step(place) => {
+                self.steps_left -= 1;
+                match self.store.script[place].client {
+                    Some(_) => self.on_scripted(lane, place),
+                    None => self.on_fault(&self.store.script[place]),
+                }
+            }
+            _ if self.lanes[lane].down.is_some() => {}
+            _ if self.lanes[lane].paused.is_some() && !is_on_time => self.lanes[lane].deferred.push(event),
+            Event::Deliver { from, sent, line, packet } => self.on_packet((from, lane), sent, line, packet),
+            Event::Start if self.members.is_empty() => self.think(lane),
+            Event::Start => self.rest(lane),
+            Event::Draw => self.on_draw(lane),
+            Event::Patience(op) => self.on_patience(lane, op),
+            Event::Deadline(op) => self.on_deadline(lane, op),
+            Event::Handoff => self.on_handoff(lane),
+            Event::Retry(ticket) => self.send_call(ticket),
+            Event::Timeout(ticket) => self.on_reply(ticket, None),
+            Event::Timer(timer, number) => self.on_timer(lane, timer, number),
+            Event::Synced => self.on_synced(lane),
+            Event::Tick => self.on_tick(lane),
+            Event::Expire(session, renewal) => self.on_expire(lane, session, renewal),
+            Event::Cue(cue, session) => self.on_cue(lane, cue, session),
+        }
+    }
+
+    pub fn after(&mut self, delay: Duration, lane: usize, event: Event) {
+        self.agenda.push(self.now + delay, USUAL, lane, event);
+    }
+
+    /// The numbers for one decision about `place` in this millisecond.
+    pub fn dice(&self, dice: Dice, place: usize) -> Rng {
+        Rng::at(self.seed, [(dice as u64) << 32 | place as u64, self.now.0 / 1_000])
+    }
+
+    pub fn lane(&self, name: &str) -> Option<usize> {
+        self.names.iter().position(|known| known == name)
+    }
+
+    /// The lane of the first node.
+    pub fn first_node(&self) -> usize {
+        self.clients.len()
+    }
+
+    /// True when some read relies on [`super::machine::Machine::closed`].
+    pub fn bounds_staleness(&self) -> bool {
+        let levels = self.store.script.iter().filter_map(|step| step.consistency);
+        levels.chain([self.store.consistency]).any(|level| level == Level::BoundedStaleness)
+    }
+}
+
+/// The rank of a client's calls within an instant.
+pub(super) fn call_rank(client: usize) -> u8 {
+    2 + client as u8
+}

@@ -1,0 +1,66 @@
+//! Tests of the store, and what they share.
+
+mod builtins;
+mod files;
+mod promises;
+mod search;
+
+use super::{BUILTINS, Counterexample, Store};
+use serde::Deserialize;
+use std::ops::Range;
+use switchyard_diagram::Recording;
+use switchyard_history::{Consistency, Holds, Question, Value, judge};
+use switchyard_scenario::from_text;
+
+#[derive(Deserialize)]
+struct File {
+    seed: u64,
+    store: Store,
+}
+
+fn builtin(name: &str) -> File {
+    from_text(BUILTINS.iter().find(|builtin| builtin.0 == name).unwrap().2).unwrap()
+}
+
+fn shown(name: &str) -> Recording {
+    let File { seed, store } = builtin(name);
+    store.check().unwrap();
+    store.run(seed)
+}
+
+fn store(text: &str) -> Store {
+    let store: Store = from_text(text).unwrap();
+    store.check().unwrap();
+    store
+}
+
+fn hunt(store: &Store, condition: &str, seeds: Range<u64>) -> Option<Counterexample> {
+    store.hunt(condition, seeds, &mut |_| true).unwrap()
+}
+
+/// The verdict on the recording's own promise.
+fn verdict(recording: &Recording) -> Holds {
+    judge(recording.history.as_ref().unwrap(), &recording.question.unwrap()).unwrap().holds
+}
+
+fn judged(recording: &Recording, consistency: &str) -> Holds {
+    let history = recording.history.as_ref().unwrap();
+    let question = Question { consistency: Consistency::named(consistency).unwrap(), ..Question::about(history) };
+    judge(history, &question).unwrap().holds
+}
+
+/// What the operations of one name returned, in the order of their calls; `?` without an answer.
+fn answers(recording: &Recording, name: &str) -> Vec<String> {
+    let named = recording.history.as_ref().unwrap().operations.iter().filter(|operation| operation.name == name);
+    named.map(|operation| operation.answer().map_or("?".to_owned(), Value::to_string)).collect()
+}
+
+/// The marks whose words contain `part`, each behind the name of its lane.
+fn marks(recording: &Recording, part: &str) -> Vec<String> {
+    let found = recording.marks.iter().filter(|mark| mark.text.en.contains(part));
+    found.map(|mark| format!("{} {}", recording.lanes[mark.lane], mark.text.en)).collect()
+}
+
+fn tells(recording: &Recording, part: &str) -> bool {
+    recording.facts.iter().any(|fact| fact.en.contains(part))
+}

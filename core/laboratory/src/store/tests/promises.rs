@@ -1,0 +1,146 @@
+//! Guarantees hold under faults on every protocol, and each needs its mechanism.
+
+use super::{Store, answers, hunt, marks, store, tells, verdict};
+use crate::store::Level;
+use crate::store::condition::Condition;
+use std::ops::Range;
+use switchyard_history::Holds;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+const CONTROLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
+
+fn on(control: &str, rest: &str) -> Store {
+    store(&format!("{{control: {control}, {rest}}}"))
+}
+
+fn assert_kept(store: &Store, seeds: Range<u64>) {
+    for seed in seeds {
+        let caught =
+            store.counterexample(seed, Condition::Guarantee).map(|store| serde_json::to_string(&store).unwrap());
+        assert_eq!(caught, None, "seed {seed}");
+    }
+}
+
+#[test]
+fn each_model_keeps_its_promise_under_faults_on_every_protocol() {
+    for (control, round) in CONTROLS.into_iter().zip(0..) {
+        for (consistency, place) in Level::ALL.into_iter().zip(0..) {
+            let base = on(control, "clients: {operations: 20, keys: {count: 2, skew: 1}, timeout: 200ms}");
+            let first = (round * 10 + place) * 1_000;
+            assert_kept(&Store { consistency, ..base }, first..first + 3);
+        }
+    }
+}
+
+#[test]
+fn compare_and_set_and_transactions_survive_slow_disks_and_snapshots() {
+    for control in ["raft", "paxos", "multi_paxos", "zab", "primary_backup"] {
+        for mix in ["{read: 1, cas: 2}", "{read: 1, write: 1, cas: 1, transaction: 2}"] {
+            let control = format!("{{{control}: {{sync: 2ms, snapshot_entries: 4}}}}");
+            let store = on(&control, &format!("clients: {{operations: 20, keys: {{count: 2}}, mix: {mix}}}"));
+            assert_kept(&store, 0..4);
+            let run = store.run(1);
+            assert!(verdict(&run) == Holds::Yes && !tells(&run, "timed out"), "{control}");
+        }
+    }
+}
+
+#[test]
+fn each_weaker_model_is_caught_breaking_linearizability() {
+    for consistency in Level::ALL.into_iter().skip(1) {
+        let store = Store { consistency, ..on("raft", "clients: {operations: 15}") };
+        assert!(
+            (0..20).any(|seed| store.counterexample(seed, Condition::Not(Level::Linearizable)).is_some()),
+            "{consistency:?}"
+        );
+    }
+}
+
+#[test]
+fn each_promise_is_broken_by_a_store_that_does_nothing_for_it() {
+    let careless = store("{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}");
+    // Only a read of several keys, or a store that reorders one client's writes, could break monotonic writes.
+    for level in Level::ALL.into_iter().filter(|level| *level != Level::MonotonicWrites) {
+        assert!((0..200).any(|seed| careless.counterexample(seed, Condition::Not(level)).is_some()), "{level:?}");
+    }
+}
+
+#[test]
+fn each_read_can_choose_its_consistency() {
+    let script = "script: [
+        {at: 100ms, slow: {from: n1, to: n3, by: 90ms}},
+        {at: 100ms, client: A, write: {x: 1}},
+        {at: 120ms, client: A, read: x, via: n3, consistency: eventual},
+        {at: 120ms, client: A, read: x, via: n3, consistency: read_your_writes},
+        {at: 130ms, client: B, read: x, via: n3, consistency: sequential},
+        {at: 130ms, client: B, read: x}]";
+    let run = on("raft", &format!("network: {{latency: {{fixed: 1ms}}}}, {script}")).run(1);
+    assert_eq!(answers(&run, "read"), ["0", "1", "0", "1"]);
+}
+
+#[test]
+fn read_repair_mends_a_replica_that_missed_a_write() {
+    let run = |repairs: bool| {
+        let script = "[{at: 0s, crash: n3}, {at: 0s, client: A, write: {x: 1}}, {at: 1s, restart: n3}, \
+            {at: 2s, client: B, read: x}]";
+        store(&format!("{{quorum: {{n: 3, r: 2, w: 2, read_repair: {repairs}}}, promise: eventual, script: {script}}}"))
+            .run(1)
+    };
+    assert_eq!(run(false).broken.map(|broken| broken.promise), Some("eventual"));
+    assert!(run(true).broken.is_none() && marks(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
+}
+
+#[test]
+fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
+    let script =
+        "[{at: 0s, client: A, write: {x: 1}}, {at: 20ms, client: B, read: x}, {at: 40ms, client: B, write: {x: 2}}]";
+    let quorum = "{n: 1, r: 1, w: 1, ahead: {A: 1s}}";
+    let run = store(&format!("{{quorum: {quorum}, promise: writes_follow_reads, script: {script}}}")).run(1);
+    assert_eq!((answers(&run, "read"), verdict(&run)), (vec!["1".to_owned()], Holds::Yes));
+    assert_eq!(run.broken.unwrap().text.en, "In the store's own order of writes, writes follow reads is broken.");
+}
+
+#[test]
+fn version_vectors_lose_no_write_where_clocks_do() {
+    let with = |versions| {
+        store(&format!(
+            "{{quorum: {{n: 3, r: 2, w: 2, versions: {versions}, ahead: {{A: 50ms}}}}, clients: {{operations: 20}}}}"
+        ))
+    };
+    assert_eq!(hunt(&with("vectors"), "a write was lost", 0..30), None);
+    assert_eq!(hunt(&with("last_writer_wins"), "a write was lost", 0..30).unwrap().steps, 2);
+}
+
+#[test]
+fn each_recipe_keeps_its_promise_under_faults_in_both_styles() {
+    let mut controls = CONTROLS.into_iter().cycle();
+    for kind in ["lock", "election", "semaphore", "barrier", "queue", "configuration"] {
+        for (style, control) in ["etcd", "zookeeper"].into_iter().zip(&mut controls) {
+            let recipe = format!("recipe: {{kind: {kind}, style: {style}, rounds: 2, ttl: 200ms, hold: 50ms}}");
+            assert_kept(&on(control, &format!("until: 3s, clients: {{count: 4, timeout: 200ms}}, {recipe}")), 0..4);
+        }
+    }
+}
+
+#[test]
+fn watches_wake_clients_long_before_they_would_look_again() {
+    for kind in ["lock", "election", "semaphore", "barrier", "queue", "configuration"] {
+        for style in ["etcd", "zookeeper"] {
+            let run = store(&format!(
+                "{{clients: {{count: 4}}, recipe: {{kind: {kind}, style: {style}, rounds: 3, ttl: 60s}}}}"
+            ))
+            .run(1);
+            let has_events = run.messages.iter().any(|message| message.label == "Event");
+            assert!(has_events && !tells(&run, "The time was over"), "{kind}, {style}");
+        }
+    }
+}
+
+#[test]
+fn a_late_write_passes_the_fence_until_the_new_holder_has_written() {
+    let script = "script: [{at: 0s, pause: B}, {at: 100ms, resume: B}, {at: 200ms, pause: A}, {at: 700ms, resume: A}]";
+    let run = store(&format!("{{clients: {{count: 2}}, recipe: {{ttl: 300ms, hold: 500ms}}, {script}}}")).run(1);
+    assert_eq!(marks(&run, "token")[1..3], ["B gets the lock with token 3", "resource takes token 2 of A"]);
+    assert_eq!(verdict(&run), Holds::Yes);
+}

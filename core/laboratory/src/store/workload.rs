@@ -1,0 +1,214 @@
+//! Clients that read and write: which operation comes next, and what a session remembers for its guarantees.
+
+use super::call::Need;
+use super::journal::Detail;
+use super::machine::{Command, Reply, int};
+use super::script::Op;
+use super::sim::{Dice, Event, Sim, call_rank};
+use super::{Cas, Level, Step, Transaction};
+use std::collections::{BTreeMap, VecDeque};
+use switchyard_base::clock::Time;
+use switchyard_base::rng::Rng;
+use switchyard_history::store::etcd::Revision;
+use switchyard_history::{Access, Action, Outcome, Value};
+
+#[derive(Clone, Default)]
+pub(super) struct Client {
+    /// The operation that it waits for, by its place in the history, and how it is served.
+    pub open: Option<(usize, Level)>,
+    /// True while a drawn operation is due.
+    is_thinking: bool,
+    /// Steps of the script that wait for the open operation.
+    backlog: VecDeque<usize>,
+    /// The node that it takes for the leader, counted from 0.
+    pub leader: usize,
+    /// The highest revision of the store, of a write that it read, and of a write of its own.
+    seen: Revision,
+    read: Revision,
+    written: Revision,
+    /// By key, its own last write.
+    own: BTreeMap<String, (u32, Revision)>,
+    /// By key, the value that it saw last.
+    values: BTreeMap<String, u32>,
+}
+
+impl Sim<'_> {
+    pub fn is_done(&self, client: usize) -> bool {
+        let Client { open, backlog, .. } = &self.clients[client];
+        self.lanes[client].down.is_some()
+            || match self.members.get(client) {
+                Some(member) => member.is_done(),
+                None => open.is_none() && backlog.is_empty() && self.undrawn == 0,
+            }
+    }
+
+    /// The end of a think time. It is a whole millisecond, so that a shrunk script has short times.
+    pub fn after_thinking(&self, client: usize) -> Time {
+        let end = self.now + self.think.sample(&mut self.dice(Dice::Think, client));
+        Time((end.0 / 1_000 + 1) * 1_000)
+    }
+
+    pub fn think(&mut self, client: usize) {
+        if self.undrawn > 0 && self.now.0 >= self.store.clients.start.0 && !self.clients[client].is_thinking {
+            self.clients[client].is_thinking = true;
+            self.agenda.push(self.after_thinking(client), call_rank(client), client, Event::Draw);
+        }
+    }
+
+    pub fn on_draw(&mut self, client: usize) {
+        self.clients[client].is_thinking = false;
+        if self.undrawn == 0 || self.clients[client].open.is_some() {
+            return;
+        }
+        self.undrawn -= 1;
+        let op = self.draw(client, &mut self.dice(Dice::Operation, client));
+        self.begin(client, Step::calling(self.now, &self.names[client], op));
+    }
+
+    pub fn on_scripted(&mut self, client: usize, step: usize) {
+        if self.lanes[client].down.is_none() {
+            self.clients[client].backlog.push_back(step);
+            self.call_scripted(client);
+        }
+    }
+
+    pub fn call_scripted(&mut self, client: usize) {
+        let is_free = self.clients[client].open.is_none() && self.lanes[client].paused.is_none();
+        if let Some(step) = self.clients[client].backlog.pop_front_if(|_| is_free) {
+            self.begin(client, self.store.script[step].clone());
+        }
+    }
+
+    /// The open operation of a client is over, with an answer or without.
+    pub fn finish(&mut self, client: usize, outcome: Outcome) {
+        if let Some((op, _)) = self.clients[client].open.take() {
+            self.answer(op, outcome);
+        }
+        self.call_scripted(client);
+        self.think(client);
+    }
+
+    /// The session outlives the crash, as if it were on the client's disk.
+    pub fn crash_client(&mut self, client: usize) {
+        self.calls.retain(|_, call| call.client != client);
+        let own = &mut self.clients[client];
+        (own.open, own.is_thinking) = (None, false);
+        own.backlog.clear();
+    }
+
+    /// The log has answered the open operation.
+    pub fn on_data(&mut self, client: usize, op: &Op, reply: &Reply) {
+        let own = &mut self.clients[client];
+        let Some((place, level)) = own.open else { return };
+        let mut found = Vec::new();
+        for (key, item) in op.reads().iter().zip(&reply.items) {
+            let overlay = own.own.get(key).filter(|_| matches!(level, Level::Causal | Level::Session));
+            let value = match overlay.filter(|(_, revision)| *revision >= item.order) {
+                Some((value, _)) => *value,
+                None => {
+                    own.read = own.read.max(item.order);
+                    item.value
+                }
+            };
+            own.values.insert(key.clone(), value);
+            found.push(value);
+        }
+        own.seen = own.seen.max(reply.revision);
+        for (key, value) in op.writes().into_iter().filter(|_| reply.succeeded) {
+            own.written = reply.revision;
+            own.own.insert(key.clone(), (value, reply.revision));
+            own.values.insert(key.clone(), value);
+        }
+        let answer = match op {
+            _ if matches!(self.journal.entries[place].action, Action::Transaction(_)) => {
+                self.journal.entries[place].action = as_transaction(op, Some((&found, reply.succeeded)));
+                Value::Nil
+            }
+            Op::Read(_) => int(found.first().copied().unwrap_or(0)),
+            Op::Cas(_) => Value::Flag(reply.succeeded),
+            Op::Write(..) | Op::Transaction(_) => Value::Nil,
+        };
+        self.finish(client, Outcome::Ok(answer));
+    }
+
+    fn draw(&mut self, client: usize, rng: &mut Rng) -> Op {
+        let [read, write, cas, transaction] = self.store.clients.mix.weights();
+        let (kind, key) = (rng.below(read + write + cas + transaction), key_name(self.keys.sample(rng)));
+        if kind < read {
+            return Op::Read(key);
+        }
+        self.value += 1;
+        if kind < read + write {
+            Op::Write(key, self.value)
+        } else if kind < read + write + cas {
+            Op::Cas(Cas { from: self.clients[client].values.get(&key).copied().unwrap_or(0), key, to: self.value })
+        } else {
+            let write = [(key_name(self.keys.sample(rng)), self.value)].into();
+            Op::Transaction(Transaction { read: vec![key], write })
+        }
+    }
+
+    fn begin(&mut self, client: usize, mut step: Step) {
+        let Some(op) = step.op() else { return };
+        let (name, key, action) = match &op {
+            Op::Read(key) if !self.journal.has_transactions => ("read", key.as_str(), Action::Read),
+            Op::Write(key, value) if !self.journal.has_transactions => {
+                ("write", key.as_str(), Action::Write(int(*value)))
+            }
+            Op::Cas(Cas { key, from, to }) if !self.journal.has_transactions => {
+                ("cas", key.as_str(), Action::Cas(int(*from), int(*to)))
+            }
+            _ => ("txn", "", as_transaction(&op, None)),
+        };
+        let place = self.ask(client, name, key, action);
+        let level =
+            if step.read.is_some() { step.consistency.unwrap_or(self.store.consistency) } else { Level::Linearizable };
+        self.clients[client].open = Some((place, level));
+        if self.store.quorum.is_some() {
+            self.begin_round(client, place, op);
+        } else if let Some(need) = self.need(client, level) {
+            let via = step.via.as_ref().and_then(|name| self.lane(name)).unwrap_or_else(|| self.any_replica(client));
+            step.via = Some(self.names[via].clone());
+            self.call_at(client, Command::Data(op), need, via);
+        } else {
+            self.call(client, Command::Data(op));
+        }
+        if self.journal.detail == Detail::Drawn {
+            self.journal.steps.push(Step { at: self.now, ..step });
+        }
+    }
+
+    /// What a replica has to have before it answers a read; none for what only the leader answers.
+    fn need(&self, client: usize, level: Level) -> Option<Need> {
+        let own = &self.clients[client];
+        let (revision, closed) = match level {
+            Level::Linearizable => return None,
+            Level::Sequential => (own.seen, 0),
+            Level::Causal | Level::Session | Level::MonotonicReads => (own.read, 0),
+            Level::ReadYourWrites => (own.written, 0),
+            Level::BoundedStaleness => (0, self.now.0.saturating_sub(self.store.staleness.0)),
+            Level::MonotonicWrites | Level::WritesFollowReads | Level::Eventual => (0, 0),
+        };
+        Some(Need::Replica { revision, closed: Time(closed) })
+    }
+
+    fn any_replica(&self, client: usize) -> usize {
+        // The last node of primary-backup is the view service, which has no data.
+        let replicas = (self.nodes.len() - usize::from(self.has_view_service())).max(1);
+        self.first_node() + self.dice(Dice::Replica, client).below(replicas as u64) as usize
+    }
+}
+
+/// In a history with transactions every operation is one. `found` has what it read, and whether it wrote.
+fn as_transaction(op: &Op, found: Option<(&[u32], bool)>) -> Action {
+    let value = |place: usize| found.and_then(|(values, _)| values.get(place)).map_or(Value::Nil, |value| int(*value));
+    let reads = op.reads().iter().enumerate().map(|(place, key)| Access::Read(key.as_str().into(), value(place)));
+    let writes = op.writes().into_iter().filter(|_| found.is_none_or(|(_, succeeded)| succeeded));
+    Action::Transaction(
+        reads.chain(writes.map(|(key, value)| Access::Write(key.as_str().into(), int(value)))).collect(),
+    )
+}
+
+fn key_name(rank: u32) -> String {
+    ["x", "y", "z"].get(rank as usize).map_or_else(|| format!("k{}", rank + 1), |name| (*name).to_owned())
+}

@@ -1,0 +1,294 @@
+//! The attacker: what it sees, and how it makes its attempts.
+//!
+//! It does not know which defences are on. It encloses the best credential and signature that it can derive, and sends
+//! within a session whose key it has, or else in the clear. When that is refused as not encrypted, it opens a session.
+
+use super::channel::record;
+use super::knowledge::Knowledge;
+use super::letter::{Body, Command, Credential, Letter, Refusal};
+use super::script::ALL;
+use super::sim::{Event, Origin, Packet, Sim};
+use super::term::{Key, Nonce, Term};
+use super::{Action, Attack, Power};
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_consensus::raft;
+use switchyard_diagram::{Text, Tone, text};
+
+/// Forged commands are numbered from here, above those of every client.
+const FORGED_SERIALS: u64 = 1_000_000;
+
+#[derive(Default)]
+pub(super) struct Intruder {
+    pub knowledge: Knowledge,
+    /// All that it was given or has read.
+    pub seen: Vec<Term>,
+    /// Each term that it sent, with the length of `seen` at that moment.
+    pub sent: Vec<(usize, Term)>,
+    pub deeds: Vec<AttackStep>,
+    pub read: u32,
+    pub dropped: u32,
+    /// The last packet read from each sender.
+    recorded: BTreeMap<usize, Packet>,
+    /// The links on which it drops, and until when.
+    cuts: Vec<([String; 2], u64)>,
+    /// The clients whose next command it waits for, with what it sends instead.
+    ambushes: BTreeMap<usize, Action>,
+    /// The control nodes in whose place it votes.
+    rogues: BTreeSet<usize>,
+}
+
+pub(super) struct AttackStep {
+    pub what: Text,
+    pub fate: Fate,
+    /// What it sends under which name, and to which lane.
+    forgery: Option<([usize; 2], Body)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Fate {
+    /// Nothing has come of it by the end.
+    Open,
+    Succeeded,
+    Refused(Refusal),
+    /// The threat model does not give it the power.
+    Powerless,
+    /// It lacks the message, the key or the entry.
+    Lacking,
+}
+
+impl Sim<'_> {
+    pub fn arm_attacker(&mut self) {
+        let attacker = &self.threat.attacker;
+        for name in &attacker.stolen_tokens {
+            self.learn(self.credential(self.lane(name)).term());
+        }
+        for name in attacker.stolen_keys.iter().chain(&attacker.captured) {
+            self.take_key(self.lane(name));
+        }
+        for (place, attempt) in attacker.script.iter().enumerate() {
+            for repetition in 0..u64::from(attempt.times) {
+                self.after(attempt.at.0 + repetition * attempt.every.0, self.attacker(), Event::Attempt(place));
+            }
+        }
+    }
+
+    /// A node has made a secret, which the attacker gets if it is inside.
+    pub fn leak(&mut self, lane: usize, secret: Term) {
+        if self.is_captured(lane) {
+            self.learn(secret);
+        }
+    }
+
+    pub fn on_attempt(&mut self, place: usize) {
+        match &self.threat.attacker.script[place].tries {
+            Attack::Replay(name) => self.replay(self.lane(name)),
+            Attack::Forge { of, command } => {
+                let (client, serial) = (self.lane(of), FORGED_SERIALS + self.agenda.fresh());
+                self.forge([client, self.leader()], Body::Command(Command { client, serial, action: command.clone() }));
+            }
+            Attack::Alter { of, command } => _ = self.intruder.ambushes.insert(self.lane(of), command.clone()),
+            Attack::Heartbeat(name) => self.forge([self.lane(name), self.leader()], Body::Heartbeat),
+            Attack::Drop { between, lasting } => self.intruder.cuts.push((between.clone(), self.now + lasting.0)),
+            Attack::VoteTwice(name) => _ = self.intruder.rogues.insert(self.lane(name)),
+            Attack::Erase { of, entry } => {
+                let (lane, what) =
+                    (self.lane(of), text!("erases entry {entry} of the log of {of}", "删除 {of} 日志的第 {entry} 条"));
+                let fate = match self.is_captured(lane) {
+                    true if self.node_mut(lane).log.erase(*entry as usize) => Fate::Succeeded,
+                    true => Fate::Lacking,
+                    false => Fate::Powerless,
+                };
+                if fate == Fate::Succeeded {
+                    self.mark(self.attacker(), Tone::Fault, what.clone());
+                }
+                self.note(what, fate);
+            }
+        }
+    }
+
+    /// Shows the attacker a packet of the cluster. True if it takes the packet off the wire.
+    pub fn tap(&mut self, packet: &Packet) -> bool {
+        let ends = [packet.from, packet.to];
+        let is_handshake = self.decipher(packet).is_some_and(|body| body.is_handshake());
+        if self.can(Power::Read, ends) {
+            self.intruder.read += 1;
+            self.learn(packet.term.clone());
+            if !is_handshake {
+                self.intruder.recorded.insert(packet.from, packet.clone());
+            }
+        }
+        let is_cut = self.intruder.cuts.iter().any(|(between, until)| self.now < *until && self.joins(between, ends));
+        let is_taken = self.can(Power::Drop, ends) && (is_cut || self.substitute(packet).is_some());
+        if !is_taken && !is_handshake && self.intruder.ambushes.remove(&packet.from).is_some() {
+            let client = self.name(packet.from);
+            let fate = if self.can(Power::Read, ends) && self.can(Power::Drop, ends) {
+                Fate::Lacking
+            } else {
+                Fate::Powerless
+            };
+            self.note(text!("alters a command of {client}", "篡改 {client} 的命令"), fate);
+        }
+        self.intruder.dropped += u32::from(is_taken);
+        is_taken
+    }
+
+    /// A packet reaches the attacker: one that it took off the wire, or the answer to its own `Hello`.
+    pub fn on_taken(&mut self, packet: &Packet) {
+        if let Origin::AttackStep(deed) = packet.origin {
+            self.learn(packet.term.clone());
+            self.send_forgery(deed);
+        } else if let Some((ends, body)) = self.substitute(packet) {
+            self.intruder.ambushes.remove(&packet.from);
+            self.forge(ends, body);
+        }
+    }
+
+    pub fn on_accepted(&mut self, deed: usize) {
+        self.intruder.deeds[deed].fate = Fate::Succeeded;
+    }
+
+    /// False where the attacker goes on with a handshake.
+    pub fn on_refused(&mut self, deed: usize, refusal: Refusal) -> bool {
+        let AttackStep { fate, forgery, .. } = &mut self.intruder.deeds[deed];
+        let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
+            *fate = Fate::Refused(refusal);
+            return true;
+        };
+        let key = Key::Ephemeral(self.agenda.fresh());
+        self.learn(Term::PrivateKey(key));
+        let term = self.best_letter(ends, Body::Hello.with([Term::PublicKey(key)]));
+        self.inject(Packet {
+            from: ends[0],
+            to: ends[1],
+            term,
+            label: Body::Hello.label(),
+            origin: Origin::AttackStep(deed),
+        });
+        false
+    }
+
+    /// What the attacker wants to send in place of a packet that it can read, and between which ends.
+    fn substitute(&self, packet: &Packet) -> Option<([usize; 2], Body)> {
+        let (from, to) = (packet.from, packet.to);
+        match self.decipher(packet).filter(|_| self.can(Power::Read, [from, to]))? {
+            Body::Command(command) => Some((
+                [from, to],
+                Body::Command(Command { action: self.intruder.ambushes.get(&from)?.clone(), ..command }),
+            )),
+            Body::Raft(raft::Message::RequestVote { term, .. }) if self.intruder.rogues.contains(&to) => {
+                Some(([to, from], Body::Raft(raft::Message::RequestVoteReply { term, granted: true, pre_vote: false })))
+            }
+            _ => None,
+        }
+    }
+
+    fn decipher(&self, packet: &Packet) -> Option<Body> {
+        let letter = match &packet.term {
+            Term::Encrypted(key, plaintext) if self.intruder.knowledge.derives(key) => plaintext.items().pop()?,
+            term => term,
+        };
+        Body::of(&Letter::of(letter)?.content).cloned()
+    }
+
+    fn replay(&mut self, from: usize) {
+        let name = self.name(from);
+        let Some(packet) = self.intruder.recorded.get(&from).cloned() else {
+            self.note(text!("replays a message of {name}", "重放 {name} 的消息"), Fate::Lacking);
+            return;
+        };
+        let label = &packet.label;
+        let fate = if self.can(Power::Replay, [from, packet.to]) { Fate::Open } else { Fate::Powerless };
+        let deed = self.note(text!("replays {label} of {name}", "重放 {name} 的 {label}"), fate);
+        if fate == Fate::Open {
+            self.inject(Packet { origin: Origin::AttackStep(deed), ..packet });
+        }
+    }
+
+    fn forge(&mut self, ends: [usize; 2], body: Body) {
+        let (name, label) = (self.name(ends[0]), body.label());
+        let fate = if self.can(Power::Forge, ends) { Fate::Open } else { Fate::Powerless };
+        let deed = self.note(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), fate);
+        if fate == Fate::Open {
+            self.intruder.deeds[deed].forgery = Some((ends, body));
+            self.send_forgery(deed);
+        }
+    }
+
+    fn send_forgery(&mut self, deed: usize) {
+        let Some(([from, to], body)) = self.intruder.deeds[deed].forgery.clone() else { return };
+        let label = body.label();
+        let mut term = self.best_letter([from, to], body.content());
+        let mut sessions = self.endpoints[to].sessions.iter();
+        if let Some(session) =
+            sessions.find(|session| session.peer == from && self.intruder.knowledge.derives(&session.key))
+        {
+            term = record(session.key.clone(), from, self.agenda.fresh(), term);
+        }
+        self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(deed) });
+    }
+
+    /// A content with the latest known credential of `from`, preferring one whose private key is known.
+    fn best_letter(&mut self, [from, to]: [usize; 2], content: Term) -> Term {
+        if self.is_captured(from) {
+            self.take_key(from);
+        }
+        let knowledge = &self.intruder.knowledge;
+        let credentials = knowledge.terms().iter().filter_map(|term| Credential::of(term, from));
+        let best = credentials.max_by_key(|known| (knowledge.derives(&Term::PrivateKey(known.key())), known.expiry));
+        let key = best.as_ref().map_or(Key::Of { lane: from, generation: 0 }, Credential::key);
+        let signature = Some(Letter::signature(key, to, &content)).filter(|signature| knowledge.derives(signature));
+        let credential = best.map_or(Term::Nothing, Credential::term);
+        Letter { content, credential, signature: signature.unwrap_or(Term::Nothing) }.term()
+    }
+
+    /// The attacker's only way onto the wire.
+    fn inject(&mut self, packet: Packet) {
+        assert!(self.intruder.knowledge.derives(&packet.term), "the attacker builds its messages from what it knows");
+        self.intruder.sent.push((self.intruder.seen.len(), packet.term.clone()));
+        let label = format!("{} ({})", packet.label, self.name(packet.from));
+        self.transmit([self.attacker(), packet.to], Packet { label, ..packet });
+    }
+
+    fn note(&mut self, what: Text, fate: Fate) -> usize {
+        self.intruder.deeds.push(AttackStep { what, fate, forgery: None });
+        self.intruder.deeds.len() - 1
+    }
+
+    fn take_key(&mut self, lane: usize) {
+        let credential = self.credential(lane);
+        self.learn(Term::PrivateKey(credential.key()));
+        if lane >= self.threat.clients.len() {
+            self.learn(credential.term());
+        }
+    }
+
+    fn learn(&mut self, term: Term) {
+        self.intruder.seen.push(term.clone());
+        for term in self.intruder.knowledge.learn(term).to_vec() {
+            match term {
+                Term::Nonce(Nonce::Input { client, .. }) => self.on_input_known(client),
+                Term::Nonce(Nonce::Token { client, .. }) => {
+                    let client = self.name(client);
+                    self.mark(self.attacker(), Tone::Fault, text!("has the token of {client}", "得到 {client} 的令牌"));
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn can(&self, power: Power, ends: [usize; 2]) -> bool {
+        let attacker = &self.threat.attacker;
+        let is_neighbour = |lane: usize| attacker.neighbour_of.contains(&self.recording.lanes[lane]);
+        attacker.links.iter().any(|link| link.can.contains(&power) && self.joins(&link.between, ends))
+            || ends.into_iter().any(|end| self.is_captured(end) || power == Power::Read && is_neighbour(end))
+    }
+
+    fn joins(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {
+        let is = |name: &String, lane: usize| name == ALL || *name == self.recording.lanes[lane];
+        is(first, from) && is(second, to) || is(first, to) && is(second, from)
+    }
+
+    fn is_captured(&self, lane: usize) -> bool {
+        self.threat.attacker.captured.contains(&self.recording.lanes[lane])
+    }
+}

@@ -1,0 +1,206 @@
+//! Control nodes: Raft's host, the failure detector, and what a message means once it is believed.
+//!
+//! A crashed node never returns, so nothing is written to a disk.
+
+use super::audit::AuditLog;
+use super::letter::{Body, Command, Refusal};
+use super::scheduler::{Order, Scheduler};
+use super::sim::{Event, Origin, Packet, Sim, TIMEOUT};
+use super::{Action, Defence};
+use std::collections::BTreeMap;
+use switchyard_base::clock::Time;
+use switchyard_base::ids::ReplicaId;
+use switchyard_base::order::Gather as _;
+use switchyard_consensus::raft::{self, Params, Raft};
+use switchyard_consensus::{
+    Boot, Effect, Index, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request, RequestId, Role, Stamp,
+};
+use switchyard_diagram::{Tone, text};
+
+pub(super) type Replica = Raft<Order, ()>;
+pub(super) type RaftMessage = raft::Message<Order, ()>;
+
+pub(super) struct Node {
+    pub raft: Replica,
+    pub scheduler: Scheduler,
+    pub log: AuditLog,
+    /// When each worker's last heartbeat came, or this node became the leader.
+    heard: BTreeMap<usize, u64>,
+}
+
+impl Sim<'_> {
+    /// Starts the replicas. n1 campaigns at once, so that a short run does not begin with an election timeout.
+    pub fn boot(&mut self) {
+        let lanes = self.threat.control_lanes();
+        let params = Params { check_quorum: true, ..Params::paper() };
+        let membership = Membership::of(ReplicaSet::first(lanes.len()));
+        for lane in lanes.clone() {
+            let mut out = Outbox::without_notes();
+            let boot = Boot { id: self.replica_id(lane), params, membership, storage: raft::Storage::default() };
+            let (raft, log) = (Replica::start(boot, &mut out), AuditLog::new(self.threat.has(Defence::AuditChain)));
+            let node = Node { raft, scheduler: Scheduler::default(), log, heard: BTreeMap::new() };
+            self.nodes.insert(lane, node);
+            self.perform(lane, Origin::Honest, out);
+        }
+        self.step(lanes.start, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out));
+    }
+
+    /// Where clients and workers send: the running leader of the latest term, or n1 without one.
+    pub fn leader(&self) -> usize {
+        let leaders = self.threat.control_lanes().filter(|lane| self.leads(*lane));
+        leaders.max_by_key(|lane| self.nodes[lane].raft.term()).unwrap_or(self.threat.control_lanes().start)
+    }
+
+    pub fn leads(&self, lane: usize) -> bool {
+        !self.crashed.contains_key(&lane) && self.nodes.get(&lane).is_some_and(|node| node.raft.role() == Role::Leader)
+    }
+
+    pub fn node_mut(&mut self, lane: usize) -> &mut Node {
+        self.nodes.get_mut(&lane).expect("the lane is a control node's")
+    }
+
+    pub fn on_body(&mut self, &Packet { from, to: lane, origin, .. }: &Packet, body: &Body) -> Result<(), Refusal> {
+        let (now, deed) = (self.now, if let Origin::AttackStep(deed) = origin { Some(deed) } else { None });
+        match body {
+            Body::Command(_) | Body::Heartbeat | Body::Done(_) if !self.leads(lane) => return Err(Refusal::NotLeader),
+            Body::Command(command) => {
+                // Its fate is known when it is applied.
+                self.propose(lane, Order::Command { command: command.clone(), deed });
+                return Ok(());
+            }
+            Body::Heartbeat => {
+                self.node_mut(lane).heard.insert(from, now);
+                self.on_heard(lane, from);
+                if self.nodes[&lane].scheduler.suspected.contains(&from) {
+                    self.propose(lane, Order::Trust(from));
+                }
+            }
+            Body::Done(task) => self.propose(lane, Order::Done(*task)),
+            Body::Assign(task, command) => self.on_assign(lane, *task, command),
+            Body::Stop(task) if self.runs(lane, *task) => self.stop_task(lane),
+            Body::Raft(message) if self.keeps_commits(lane, message) => {
+                let (from, answer) =
+                    (self.replica_id(from), if origin == Origin::Idle { origin } else { Origin::Honest });
+                self.step(lane, answer, |raft, out| raft.on_message(from, message.clone(), out));
+            }
+            _ => {}
+        }
+        deed.into_iter().for_each(|deed| self.on_accepted(deed));
+        Ok(())
+    }
+
+    pub fn detect(&mut self, lane: usize) {
+        for worker in self.threat.worker_lanes() {
+            let node = &self.nodes[&lane];
+            let is_silent = node.heard.get(&worker).is_some_and(|heard| self.now >= heard + TIMEOUT);
+            if self.leads(lane) && is_silent && !node.scheduler.suspected.contains(&worker) {
+                self.propose(lane, Order::Suspect(worker));
+            }
+        }
+    }
+
+    /// Calls a handler of a node's replica. `answer` is the origin of its acknowledgements.
+    pub fn step(&mut self, lane: usize, answer: Origin, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
+        let (mut out, led) = (Outbox::without_notes(), self.leads(lane));
+        handler(&mut self.node_mut(lane).raft, &mut out);
+        if !led && self.leads(lane) {
+            self.node_mut(lane).heard = self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
+            self.on_elected(lane);
+        } else if led && !self.leads(lane) {
+            self.mark(lane, Tone::Fault, text!("steps down", "退位"));
+        }
+        self.perform(lane, answer, out);
+    }
+
+    fn propose(&mut self, lane: usize, command: Order) {
+        let proposal = Proposal { id: RequestId(self.agenda.fresh()), stamp: Stamp::default(), command };
+        self.step(lane, Origin::Honest, |raft, out| raft.on_request(Request::Propose(proposal), out));
+    }
+
+    fn perform(&mut self, lane: usize, answer: Origin, out: Outbox<Replica>) {
+        for effect in out.into_effects() {
+            match effect {
+                Effect::Send { to, message } => {
+                    let origin = match &message {
+                        raft::Message::AppendEntries { entries, .. } if entries.is_empty() => Origin::Idle,
+                        raft::Message::AppendEntriesReply { .. } => answer,
+                        _ => Origin::Honest,
+                    };
+                    self.send(lane, self.threat.clients.len() + to.index(), Body::Raft(message), origin);
+                }
+                Effect::SetTimer { timer, min, max } => {
+                    let (now, rng) = (Time(self.now), self.timer_rng(lane));
+                    self.agenda.set_timer(now, (lane, timer), [min, max], rng, |timer, _| Event::Timer(timer));
+                }
+                Effect::CancelTimer(timer) => self.agenda.cancel_timer(lane, timer),
+                Effect::Apply { first, entries } => {
+                    for (place, entry) in entries.iter().enumerate() {
+                        if let Some(command) = entry.command() {
+                            self.apply(lane, first.plus(place), command);
+                        }
+                    }
+                }
+                // There is no disk and no snapshot, and `step` reads roles from the replica.
+                Effect::Persist(_)
+                | Effect::Restore { .. }
+                | Effect::TakeSnapshot { .. }
+                | Effect::Lead { .. }
+                | Effect::Respond(_)
+                | Effect::Note(_) => {}
+            }
+        }
+    }
+
+    /// Every replica applies an order; the first to do so is a leader, and acts on it.
+    fn apply(&mut self, lane: usize, index: Index, order: &Order) {
+        let (threat, is_first) = (self.threat, index > self.ledger.applied);
+        self.ledger.applied = self.ledger.applied.max(index);
+        let scheduler = &mut self.node_mut(lane).scheduler;
+        match *order {
+            Order::Command { ref command, deed } => self.apply_command(lane, command, deed, is_first),
+            Order::Suspect(worker) => {
+                let is_news = !scheduler.suspected.contains(&worker);
+                scheduler.suspect(worker);
+                if is_first && is_news {
+                    let worker = self.name(worker);
+                    self.mark(lane, Tone::Plain, text!("suspects {worker}", "怀疑 {worker} 已失效"));
+                }
+            }
+            Order::Trust(worker) => _ = scheduler.suspected.remove(&worker),
+            Order::Done(task) => _ = scheduler.end(task),
+        }
+        while let Some((worker, task, command)) = self.node_mut(lane).scheduler.place(threat) {
+            if is_first {
+                self.send(lane, worker, Body::Assign(task, command), Origin::Honest);
+            }
+        }
+    }
+
+    fn apply_command(&mut self, lane: usize, command: &Command, deed: Option<usize>, is_first: bool) {
+        let (threat, node) = (self.threat, self.node_mut(lane));
+        let outcome = node.scheduler.authorize(threat, command).map(|()| {
+            node.log.append(Body::Command(command.clone()).with([]));
+            node.scheduler.obey(threat, command)
+        });
+        match outcome {
+            _ if !is_first => {}
+            Err(refusal) => {
+                // A task that was refused by the rules is not owed a start.
+                self.ledger.settled.push(command.clone());
+                self.refuse(lane, deed.map_or(Origin::Honest, Origin::AttackStep), refusal);
+            }
+            Ok(stopping) => {
+                deed.into_iter().for_each(|deed| self.on_accepted(deed));
+                self.on_obeyed(lane, command);
+                if let Action::Cancel(task) = command.action {
+                    self.ledger.settled.extend(self.nodes[&lane].scheduler.task(task).cloned());
+                    stopping.into_iter().for_each(|worker| self.send(lane, worker, Body::Stop(task), Origin::Honest));
+                }
+            }
+        }
+    }
+
+    fn replica_id(&self, lane: usize) -> ReplicaId {
+        ReplicaId((lane - self.threat.clients.len()) as u8)
+    }
+}

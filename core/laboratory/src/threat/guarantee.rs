@@ -1,0 +1,202 @@
+//! The checker of security and safety properties. It sees the whole run and takes no part in it.
+
+use super::control::RaftMessage;
+use super::letter::{Command, Refusal};
+use super::sim::{Sim, TIMEOUT};
+use std::collections::BTreeMap;
+use switchyard_consensus::{Index, Protocol as _, Term, raft};
+use switchyard_diagram::{Broken, Text, Tone, text};
+
+/// The gravest comes first, and makes the headline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Guarantee {
+    ElectionSafety,
+    LeaderCompleteness,
+    TamperEvidence,
+    Detection,
+    Availability,
+    Authenticity,
+    Confidentiality,
+}
+
+#[derive(Default)]
+pub(super) struct Ledger {
+    /// The first violation of each property.
+    pub broken: BTreeMap<Guarantee, Broken>,
+    /// The commands that clients really sent.
+    pub issued: Vec<Command>,
+    obeyed: Vec<Command>,
+    /// The commands whose tasks have started, or were cancelled or refused.
+    pub settled: Vec<Command>,
+    /// The last entry that any replica has applied.
+    pub applied: Index,
+    leaders: BTreeMap<Term, usize>,
+    /// The control nodes whose logs failed the audit.
+    pub exposed: Vec<usize>,
+}
+
+impl Guarantee {
+    fn key(self) -> &'static str {
+        match self {
+            Self::ElectionSafety => "election_safety",
+            Self::LeaderCompleteness => "leader_completeness",
+            Self::TamperEvidence => "tamper_evidence",
+            Self::Detection => "detection",
+            Self::Availability => "availability",
+            Self::Authenticity => "authenticity",
+            Self::Confidentiality => "confidentiality",
+        }
+    }
+
+    /// As a clause.
+    pub fn claim(self) -> Text {
+        match self {
+            Self::ElectionSafety => text!("a term has one leader", "每个任期只有一个领导者"),
+            Self::LeaderCompleteness => text!("committed entries stay", "已提交的条目不会丢失"),
+            Self::TamperEvidence => text!("an edit of the audit log is noticed", "审计日志被改动会被发现"),
+            Self::Detection => text!("a dead worker is suspected", "失效的工作节点会被察觉"),
+            Self::Availability => text!("submitted tasks start in time", "提交的任务按时开始"),
+            Self::Authenticity => text!(
+                "only the clients' own commands take effect, once each",
+                "只有客户端发出的命令才生效，且只生效一次"
+            ),
+            Self::Confidentiality => text!("the inputs of tasks stay secret", "任务的输入不会泄露"),
+        }
+    }
+}
+
+impl Sim<'_> {
+    /// Raft's assumptions do not hold beyond a second leader, so the run ends there.
+    pub fn on_elected(&mut self, lane: usize) {
+        let term = self.nodes[&lane].raft.term();
+        let Some(other) = self.ledger.leaders.insert(term, lane).filter(|other| *other != lane) else {
+            return self.mark(lane, Tone::Good, text!("leads in term {term}", "成为任期 {term} 的领导者"));
+        };
+        let (first, second) = (self.name(other.min(lane)), self.name(other.max(lane)));
+        let sentence =
+            text!("{first} and {second} both lead in term {term}.", "{first} 和 {second} 都是任期 {term} 的领导者。");
+        self.breach(
+            Guarantee::ElectionSafety,
+            lane,
+            text!("also leads in term {term}", "也成为任期 {term} 的领导者"),
+            sentence,
+        );
+        self.end = self.now;
+    }
+
+    /// False, and the run ends, if a leader tells a node to replace an entry that it knows to be committed.
+    pub fn keeps_commits(&mut self, lane: usize, message: &RaftMessage) -> bool {
+        let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } = message else {
+            return true;
+        };
+        let raft = &self.nodes[&lane].raft;
+        let terms = [*prev_log_term].into_iter().chain(entries.iter().map(|entry| entry.term));
+        let mut sent = terms.enumerate().map(|(place, term)| (prev_log_index.plus(place), term));
+        let differs = |index, term| index <= raft.commit_index() && raft.term_at(index).is_some_and(|own| own != term);
+        if *term < raft.term() || !sent.any(|(index, term)| differs(index, term)) {
+            return true;
+        }
+        let sentence =
+            text!("The leader of term {term} lacks a committed entry.", "任期 {term} 的领导者缺少一个已提交的条目。");
+        self.breach(
+            Guarantee::LeaderCompleteness,
+            lane,
+            text!("would lose a committed entry", "已提交的条目将被覆盖"),
+            sentence,
+        );
+        self.end = self.now;
+        false
+    }
+
+    pub fn on_obeyed(&mut self, lane: usize, command: &Command) {
+        let (client, label) = (self.name(command.client), command.action.label());
+        if !self.ledger.issued.contains(command) {
+            let sentence = text!(
+                "“{label}” takes effect in the name of {client}, who never sent it.",
+                "“{label}”以 {client} 的名义生效，而 {client} 从未发出过它。"
+            );
+            self.breach(Guarantee::Authenticity, lane, text!("obeys a forged command", "执行了伪造的命令"), sentence);
+        } else if self.ledger.obeyed.contains(command) {
+            let sentence = text!(
+                "{client} sent “{label}” once, and it takes effect twice.",
+                "{client} 只发出一次“{label}”，它却生效了两次。"
+            );
+            self.breach(Guarantee::Authenticity, lane, text!("obeys a second time", "再次执行同一命令"), sentence);
+        }
+        self.ledger.obeyed.push(command.clone());
+    }
+
+    pub fn on_input_known(&mut self, client: usize) {
+        let client = self.name(client);
+        let sentence = text!(
+            "The attacker knows the secret input of a task of {client}.",
+            "攻击者得知了 {client} 的任务的机密输入。"
+        );
+        self.breach(
+            Guarantee::Confidentiality,
+            self.attacker(),
+            text!("reads a secret input", "读到机密输入"),
+            sentence,
+        );
+    }
+
+    pub fn on_start_due(&mut self, command: &Command) {
+        if self.ledger.settled.contains(command) {
+            return;
+        }
+        let (client, patience, leader) = (self.name(command.client), self.threat.patience, self.leader());
+        let Text { en, zh } = if self.refusals.iter().any(|(_, refusal)| *refusal == Refusal::CertificateExpired) {
+            text!(": certificates have expired", "：证书已经过期")
+        } else if !self.leads(leader) {
+            text!(": no control node leads", "：没有领导者")
+        } else if !self.threat.worker_lanes().any(|worker| self.nodes[&leader].scheduler.is_in_service(worker)) {
+            text!(": no worker is in service", "：没有可用的工作节点")
+        } else {
+            Text::default()
+        };
+        let sentence = text!(
+            "A task of {client} does not start within {patience}{en}.",
+            "{client} 的任务在 {patience} 内没有开始{zh}。"
+        );
+        self.breach(Guarantee::Availability, command.client, text!("still waits", "仍在等待"), sentence);
+    }
+
+    /// A leader believes a heartbeat. A whole timeout after the crash none of the worker's own is on its way.
+    pub fn on_heard(&mut self, lane: usize, worker: usize) {
+        let is_long_dead = self.crashed.get(&worker).is_some_and(|crash| self.now > crash + TIMEOUT);
+        if is_long_dead && !self.ledger.broken.contains_key(&Guarantee::Detection) {
+            let (leader, worker) = (self.name(lane), self.name(worker));
+            let sentence = text!(
+                "{worker} is dead, and {leader} believes it is alive.",
+                "{worker} 已经崩溃，{leader} 却以为它还活着。"
+            );
+            self.breach(
+                Guarantee::Detection,
+                lane,
+                text!("trusts the dead {worker}", "仍信任已崩溃的 {worker}"),
+                sentence,
+            );
+        }
+    }
+
+    pub fn audit(&mut self) {
+        for lane in self.threat.control_lanes() {
+            let (log, node) = (&self.nodes[&lane].log, self.name(lane));
+            if !log.passes() {
+                self.ledger.exposed.push(lane);
+                self.mark(lane, Tone::Good, text!("the audit finds the edit", "审计发现日志被改动"));
+            } else if !log.is_whole() {
+                let sentence = text!(
+                    "An entry is gone from the audit log of {node}, and the audit finds nothing.",
+                    "{node} 的审计日志少了一条记录，审计却毫无察觉。"
+                );
+                self.breach(Guarantee::TamperEvidence, lane, text!("passes the audit", "通过了审计"), sentence);
+            }
+        }
+    }
+
+    fn breach(&mut self, promise: Guarantee, lane: usize, mark: Text, text: Text) {
+        self.mark(lane, Tone::Bad, mark);
+        self.ledger.broken.entry(promise).or_insert(Broken { promise: promise.key(), at: self.now as i64, text });
+    }
+}

@@ -1,0 +1,145 @@
+//! The facts under the picture: what the attacker knows and has done, and the race of the switches.
+
+use super::attacker::Fate;
+use super::channel::Cost;
+use super::sim::Sim;
+use super::term::{Key, Nonce, Term};
+use super::{Defence, Threat};
+use switchyard_base::clock::Duration;
+use switchyard_diagram::{Recording, Text, text};
+use switchyard_scenario::is_default;
+
+/// Runs the scenario, and again with each switch the other way under the same seed.
+pub(super) fn race(threat: &Threat, seed: u64) -> Recording {
+    let sim = Sim::run(threat, seed);
+    let mut facts = vec![sim.known()];
+    facts.extend(sim.done());
+    facts.extend(sim.ledger.broken.values().skip(1).map(|broken| broken.text.clone()));
+    let (mut cost, mut idle) = (sim.cost, Vec::new());
+    for defence in Defence::ALL {
+        let switched = threat.switched(defence);
+        let rival = Sim::run(&switched, seed);
+        if defence == Defence::Encryption && switched.has(defence) {
+            cost = rival.cost;
+        }
+        match sim.difference(&rival, defence) {
+            Some(fact) => facts.push(fact),
+            None => idle.push(defence.title()),
+        }
+    }
+    if !idle.is_empty() {
+        let Text { en, zh } = joined(idle, [", ", "、"]);
+        facts.push(text!(
+            "Switched alone, these leave the outcome as it is: {en}.",
+            "单独切换下列开关不会改变结果：{zh}。"
+        ));
+    }
+    facts.push(price(cost, threat));
+    if sim.is_cut_short {
+        let end = Duration(sim.end);
+        facts.push(text!("The run ends at {end}: it has too many events.", "事件过多，运行在 {end} 提前结束。"));
+    }
+    Recording { broken: sim.ledger.broken.into_values().next(), facts, ..sim.recording }
+}
+
+impl Sim<'_> {
+    fn known(&self) -> Text {
+        let secrets = tally(self.intruder.knowledge.terms().iter().filter_map(|term| self.secret(term)));
+        if secrets.is_empty() {
+            return text!("The attacker knows no secret.", "攻击者不知道任何秘密。");
+        }
+        let Text { en, zh } = joined(secrets, ["; ", "；"]);
+        text!("The attacker knows: {en}.", "攻击者掌握了：{zh}。")
+    }
+
+    fn secret(&self, term: &Term) -> Option<Text> {
+        let (Text { en, zh }, owner) = match *term {
+            Term::PrivateKey(Key::Of { lane, .. }) => (text!("the private key", "私钥"), lane),
+            Term::Nonce(Nonce::Token { client, .. }) => (text!("the token", "令牌"), client),
+            Term::Nonce(Nonce::Input { client, .. }) => (text!("a secret input", "机密输入"), client),
+            Term::Nonce(Nonce::Session { ends, .. }) => {
+                let [first, second] = ends.map(|lane| self.name(lane));
+                return Some(text!("a session key for {first} and {second}", "{first} 与 {second} 的会话密钥"));
+            }
+            _ => return None,
+        };
+        let owner = self.name(owner);
+        Some(text!("{en} of {owner}", "{owner} 的{zh}"))
+    }
+
+    fn done(&self) -> Vec<Text> {
+        let (read, dropped) = (self.intruder.read, self.intruder.dropped);
+        let traffic = text!(
+            "Of the cluster's messages it reads {read} and drops {dropped}.",
+            "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
+        );
+        let deeds =
+            self.intruder.deeds.iter().map(|deed| joined([deed.what.clone(), outcome(deed.fate)], [": ", "："]));
+        let deeds = tally(deeds).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
+        let audits = self.ledger.exposed.iter().map(|lane| self.name(*lane)).map(|node| {
+            text!("The log of {node} does not lead to the auditor's hash.", "{node} 的日志与审计方保存的哈希值不符。")
+        });
+        (!is_default(&self.threat.attacker)).then_some(traffic).into_iter().chain(deeds).chain(audits).collect()
+    }
+
+    /// The properties that only one of two runs keeps; none if they agree.
+    fn difference(&self, rival: &Sim<'_>, defence: Defence) -> Option<Text> {
+        let (here, there) = (&self.ledger.broken, &rival.ledger.broken);
+        let kept = here.keys().filter(|promise| !there.contains_key(promise)).map(|promise| promise.claim());
+        let lost = there.keys().filter(|promise| !here.contains_key(promise)).map(|promise| promise.claim());
+        let lost = lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
+        let changes: Vec<_> = kept.chain(lost).collect();
+        if changes.is_empty() {
+            return None;
+        }
+        let (Text { en: name, zh: name_zh }, Text { en, zh }) = (defence.title(), joined(changes, ["; ", "；"]));
+        Some(match rival.threat.has(defence) {
+            true => text!("With {name} on, {en}.", "开启{name_zh}后，{zh}。"),
+            false => text!("With {name} off, {en}.", "关闭{name_zh}后，{zh}。"),
+        })
+    }
+}
+
+fn outcome(fate: Fate) -> Text {
+    match fate {
+        Fate::Open => text!("nothing comes of it", "没有结果"),
+        Fate::Succeeded => text!("it succeeds", "成功"),
+        Fate::Refused(refusal) => joined([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"]),
+        Fate::Powerless => text!("it lacks the power", "它没有这种能力"),
+        Fate::Lacking => text!("it has nothing to work with", "它无从得到所需的内容"),
+    }
+}
+
+fn price(Cost { handshakes, held, longest_wait }: Cost, threat: &Threat) -> Text {
+    let wait = longest_wait.div_ceil(1000);
+    let Text { en, zh } = match threat.has(Defence::Encryption) {
+        true => text!("costs", "的代价是"),
+        false => text!("would cost", "如果开启，代价是"),
+    };
+    let plural = if handshakes == 1 { "" } else { "s" };
+    text!(
+        "Encryption {en} {handshakes} handshake{plural}, delaying {held} of the messages by up to {wait} ms.",
+        "链路加密{zh} {handshakes} 次握手，{held} 条消息因此等待，最长等待 {wait} 毫秒。"
+    )
+}
+
+/// Each text once, with how often it occurs where that is more than once.
+fn tally(texts: impl Iterator<Item = Text>) -> Vec<Text> {
+    let mut counted: Vec<(Text, u32)> = Vec::new();
+    for text in texts {
+        match counted.iter_mut().find(|(known, _)| *known == text) {
+            Some((_, count)) => *count += 1,
+            None => counted.push((text, 1)),
+        }
+    }
+    let with_count = |(Text { en, zh }, count)| match count {
+        1 => Text { en, zh },
+        _ => text!("{en} (×{count})", "{zh}（×{count}）"),
+    };
+    counted.into_iter().map(with_count).collect()
+}
+
+fn joined(texts: impl IntoIterator<Item = Text>, [in_english, in_chinese]: [&str; 2]) -> Text {
+    let (en, zh): (Vec<_>, Vec<_>) = texts.into_iter().map(|text| (text.en, text.zh)).unzip();
+    Text { en: en.join(in_english), zh: zh.join(in_chinese) }
+}

@@ -1,0 +1,28 @@
+//! Helpers of the tests.
+
+mod attacks;
+mod derivation;
+mod files;
+
+use super::{BUILTINS, Threat};
+use serde::Deserialize;
+use switchyard_base::rng::Rng;
+use switchyard_scenario::from_text;
+
+#[derive(Deserialize)]
+struct File {
+    threat: Threat,
+}
+
+fn builtin(name: &str) -> Threat {
+    let (_, text, ..) = BUILTINS.iter().find(|builtin| builtin.0 == name).expect("it is built in");
+    from_text::<File>(text).expect("it is read").threat
+}
+
+fn parsed(text: &str) -> Threat {
+    from_text(text).expect("it is read")
+}
+
+fn pick<T: Clone>(rng: &mut Rng, among: &[T]) -> T {
+    among[rng.below(among.len() as u64) as usize].clone()
+}

@@ -1,0 +1,189 @@
+//! Each attack against its defence.
+
+use super::super::attacker::Fate;
+use super::super::guarantee::Guarantee;
+use super::super::letter::Refusal;
+use super::super::sim::Sim;
+use super::super::{Attacker, BUILTINS, Defence, Power, Role, Threat};
+use super::{builtin, parsed};
+use switchyard_base::clock::Duration;
+
+fn breaks(threat: &Threat, seed: u64, promise: Guarantee) -> bool {
+    Sim::run(threat, seed).ledger.broken.contains_key(&promise)
+}
+
+fn fates(threat: &Threat) -> Vec<Fate> {
+    threat.check().expect("it is valid");
+    Sim::run(threat, 1).intruder.deeds.iter().map(|deed| deed.fate).collect()
+}
+
+/// The built-in violates the property, keeps it with the defence on, and then the attacker's last step has this fate.
+fn duel(name: &str, promise: Guarantee, defence: Defence, fate: Option<Fate>) {
+    let (open, guarded) = (builtin(name), builtin(name).switched(defence));
+    assert!(!open.has(defence));
+    for seed in 0..10 {
+        assert!(breaks(&open, seed, promise), "{name}, seed {seed}");
+        assert!(!breaks(&guarded, seed, promise), "{name} with {defence:?}, seed {seed}");
+    }
+    assert_eq!(fates(&guarded).last().copied(), fate);
+}
+
+fn refused(refusal: Refusal) -> Option<Fate> {
+    Some(Fate::Refused(refusal))
+}
+
+#[test]
+fn a_replayed_submit_fails_on_numbered_records_or_signed_commands() {
+    duel("replayed-submit", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::RecordSeen));
+    duel("replayed-submit", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::SerialSeen));
+}
+
+#[test]
+fn a_forged_heartbeat_fails_on_certificates() {
+    duel("forged-heartbeat", Guarantee::Detection, Defence::Certificates, refused(Refusal::NoCertificate));
+    let workers = |threat: Threat| threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>();
+    assert_eq!(workers(builtin("forged-heartbeat")), [2]);
+    assert_eq!(workers(builtin("forged-heartbeat").switched(Defence::Certificates)), [2, 3]);
+}
+
+#[test]
+fn an_impersonated_client_fails_on_tokens() {
+    duel("impersonated-client", Guarantee::Authenticity, Defence::Tokens, refused(Refusal::NoToken));
+}
+
+#[test]
+fn eavesdropping_fails_on_encryption() {
+    duel("eavesdropped-token", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::NoToken));
+    duel("curious-neighbour", Guarantee::Confidentiality, Defence::Encryption, None);
+}
+
+#[test]
+fn a_stolen_token_drains_nothing_beyond_its_role() {
+    duel("stolen-token", Guarantee::Availability, Defence::Roles, refused(Refusal::Role));
+    let mut operator = builtin("stolen-token").switched(Defence::Roles);
+    operator.clients[0].role = Role::Operator;
+    assert!(breaks(&operator, 1, Guarantee::Availability));
+}
+
+#[test]
+fn a_flood_fails_on_quotas() {
+    duel("stolen-token-flood", Guarantee::Availability, Defence::Quotas, refused(Refusal::Quota));
+}
+
+#[test]
+fn a_stolen_token_expires() {
+    let threat = Threat { token_lifetime: Duration::from_millis(150), ..builtin("stolen-token") };
+    assert_eq!(fates(&threat), [Fate::Succeeded, Fate::Refused(Refusal::TokenExpired)]);
+    assert!(!breaks(&threat, 1, Guarantee::Availability));
+}
+
+#[test]
+fn a_stolen_key_serves_until_its_certificate_expires() {
+    let mut threat = builtin("forged-heartbeat").switched(Defence::Certificates).switched(Defence::Rotation);
+    threat.attacker.stolen_keys = vec!["w1".to_owned()];
+    threat.certificate_lifetime = Duration::from_millis(600);
+    assert_eq!(fates(&threat), [Fate::Succeeded, Fate::Succeeded, Fate::Refused(Refusal::CertificateExpired)]);
+}
+
+#[test]
+fn a_stolen_key_opens_no_recorded_session() {
+    let mut threat = builtin("curious-neighbour").switched(Defence::Encryption);
+    threat.attacker.stolen_keys = vec!["w1".to_owned(), "n1".to_owned()];
+    assert!(!breaks(&threat, 1, Guarantee::Confidentiality));
+}
+
+#[test]
+fn an_altered_command_fails_on_signatures() {
+    duel("altered-command", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::NoSignature));
+    duel("altered-command", Guarantee::Authenticity, Defence::Encryption, Some(Fate::Lacking));
+}
+
+#[test]
+fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
+    duel("edited-audit-log", Guarantee::TamperEvidence, Defence::AuditChain, Some(Fate::Succeeded));
+    assert_eq!(Sim::run(&builtin("edited-audit-log").switched(Defence::AuditChain), 1).ledger.exposed, [1]);
+}
+
+#[test]
+fn an_outage_by_expiry_fails_on_rotation() {
+    duel("expired-certificate", Guarantee::Availability, Defence::Rotation, None);
+}
+
+#[test]
+fn a_captured_voter_makes_two_leaders_under_every_defence_and_an_outsider_does_not() {
+    let captured = builtin("rogue-voter");
+    assert_eq!(captured.defences.len(), Defence::ALL.len());
+    let mut outside = captured.clone();
+    outside.attacker.captured.clear();
+    outside.attacker.links =
+        parsed("attacker: {links: [{between: [all, all], can: [read, drop, forge]}]}").attacker.links;
+    let unguarded = Threat { defences: [].into(), ..outside.clone() };
+    for seed in 0..10 {
+        assert_eq!(
+            [&captured, &outside, &unguarded].map(|threat| breaks(threat, seed, Guarantee::ElectionSafety)),
+            [true, false, true]
+        );
+    }
+}
+
+#[test]
+fn a_vote_for_a_stale_log_loses_a_committed_entry() {
+    let threat = parsed(
+        "{control_nodes: 3, clients: [{name: A}], script: [{at: 100ms, who: A, does: {policy: lifo}}], attacker: {
+          captured: [n3], links: [{between: [n1, n2], can: [drop]}],
+          script: [{at: 80ms, tries: {drop: {between: [n1, n2], lasting: 1s}}}, {at: 80ms, tries: {vote_twice: n3}}]}}",
+    );
+    assert!((0..10).any(|seed| breaks(&threat, seed, Guarantee::LeaderCompleteness)));
+}
+
+#[test]
+fn a_captured_worker_gives_away_only_its_own_tasks() {
+    let known = &builtin("captured-worker").run(1).facts[0].en;
+    assert!(known.contains("a secret input of B") && !known.contains("of A"), "{known}");
+}
+
+#[test]
+fn an_attempt_needs_its_power() {
+    for (name, power) in
+        [("replayed-submit", Power::Replay), ("eavesdropped-token", Power::Forge), ("altered-command", Power::Drop)]
+    {
+        let mut threat = builtin(name);
+        threat.attacker.links[0].can.retain(|can| *can != power);
+        assert_eq!(fates(&threat), [Fate::Powerless], "{name}");
+    }
+}
+
+#[test]
+fn without_the_attacker_only_the_expiry_breaks_a_promise() {
+    for (name, ..) in BUILTINS {
+        let threat = Threat { attacker: Attacker::default(), ..builtin(name) };
+        assert_eq!(threat.run(1).broken.is_some(), *name == "expired-certificate", "{name}");
+    }
+}
+
+#[test]
+fn a_handshake_delays_a_message_by_one_round_trip() {
+    let plain = builtin("altered-command");
+    let sent = |threat: &Threat, label| {
+        Sim::run(threat, 1).recording.messages.into_iter().find(|message| message.label == label).expect("it is sent")
+    };
+    let encrypted = plain.switched(Defence::Encryption);
+    let (before, after) = (sent(&plain, "Drain w1").sent, sent(&encrypted, "Drain w1").sent);
+    assert_eq!(Some(after), sent(&encrypted, "Welcome").arrived);
+    assert!((40_000..=48_000).contains(&(after - before)));
+}
+
+#[test]
+fn the_facts_tell_knowledge_deeds_and_the_race() {
+    let facts: Vec<_> = builtin("eavesdropped-token").run(1).facts.into_iter().map(|fact| fact.en).collect();
+    let expected = [
+        "The attacker knows: the token of A.",
+        "Of the cluster's messages it reads 1 and drops 0.",
+        "It sends Cancel t1 as A: it succeeds.",
+        "With encryption on, only the clients' own commands take effect, once each.",
+        "With signatures on, only the clients' own commands take effect, once each.",
+        "Switched alone, these leave the outcome as it is: certificates, rotation, tokens, roles, quotas, the audit chain.",
+        "Encryption would cost 3 handshakes, delaying 3 of the messages by up to 42 ms.",
+    ];
+    assert_eq!(facts, expected);
+}

@@ -1,0 +1,172 @@
+//! The attacker's knowledge against a naive fixpoint of the rules of Dolev and Yao.
+
+#![expect(clippy::disallowed_types, reason = "a fixpoint is the same in any order")]
+
+use super::super::guarantee::Guarantee;
+use super::super::knowledge::Knowledge;
+use super::super::sim::Sim;
+use super::super::term::{Key, Nonce, Term};
+use super::super::{Defence, Threat};
+use super::{parsed, pick};
+use std::collections::HashMap;
+use switchyard_base::rng::Rng;
+
+/// All parts of some terms, each with whether it is derivable. A shortest derivation needs no other terms.
+struct Fixpoint(HashMap<Term, bool>);
+
+impl Fixpoint {
+    fn new(seen: &[Term], asked: &[Term]) -> Self {
+        let (mut known, mut open) = (HashMap::new(), [seen, asked].concat());
+        while let Some(term) = open.pop() {
+            match &term {
+                Term::Pair(first, second) | Term::Encrypted(first, second) => {
+                    open.extend([first, second].map(|part| (**part).clone()))
+                }
+                Term::Signed(_, content) | Term::Hash(content) => open.push((**content).clone()),
+                _ => {}
+            }
+            known.insert(term, false);
+        }
+        known.extend(seen.iter().map(|term| (term.clone(), true)));
+        let mut fixpoint = Self(known);
+        while fixpoint.grows() {}
+        fixpoint
+    }
+
+    fn has(&self, term: &Term) -> bool {
+        self.0.get(term) == Some(&true)
+    }
+
+    /// Applies every rule to every term once.
+    fn grows(&mut self) -> bool {
+        let mut found: Vec<&Term> = Vec::new();
+        for (term, is_known) in &self.0 {
+            match (term, is_known) {
+                (Term::Pair(first, second), true) => found.extend([&**first, &**second]),
+                (Term::Signed(_, content), true) => found.push(content),
+                (Term::Encrypted(key, plaintext), true) => match **key {
+                    Term::PublicKey(pair) if self.has(&Term::PrivateKey(pair)) => found.push(plaintext),
+                    Term::PublicKey(_) => {}
+                    _ => found.extend(self.has(key).then_some(&**plaintext)),
+                },
+                (_, true) | (Term::PrivateKey(_) | Term::Nonce(_), false) => {}
+                (Term::Pair(a, b) | Term::Encrypted(a, b), false) => {
+                    found.extend((self.has(a) && self.has(b)).then_some(term))
+                }
+                (Term::Signed(key, content), false) => {
+                    found.extend((self.has(&Term::PrivateKey(*key)) && self.has(content)).then_some(term));
+                }
+                (Term::Hash(content), false) => found.extend(self.has(content).then_some(term)),
+                (_, false) => found.push(term),
+            }
+        }
+        let new: Vec<_> = found.into_iter().filter(|term| !self.has(term)).map(|term| (term.clone(), true)).collect();
+        let grows = !new.is_empty();
+        self.0.extend(new);
+        grows
+    }
+}
+
+fn random_term(rng: &mut Rng, depth: u32) -> Term {
+    let key = Key::Ephemeral(rng.below(3));
+    match rng.below(if depth == 0 { 5 } else { 12 }) {
+        0 => Term::Number(rng.below(2)),
+        1 => Term::PublicKey(key),
+        2 => Term::PrivateKey(key),
+        3 | 4 => Term::Nonce(Nonce::Input { client: 0, serial: rng.below(5) }),
+        5 | 6 => Term::pair(random_term(rng, depth - 1), random_term(rng, depth - 1)),
+        7..=9 => Term::encrypted(random_term(rng, depth / 2), random_term(rng, depth - 1)),
+        10 => Term::signed(key, random_term(rng, depth - 1)),
+        _ => Term::hash(random_term(rng, depth - 1)),
+    }
+}
+
+/// An attacker with every power on every link, random loot and random attempts, against random defences.
+fn random_threat(seed: u64) -> Threat {
+    let rng = &mut Rng::stream(seed, "threat");
+    let commands = ["{submit: {work: 50ms}}", "{cancel: 1}", "{drain: w1}", "{policy: lifo}"];
+    let mut attempts = Vec::new();
+    for _ in 0..5 {
+        let (client, command, any) = (pick(rng, &["A", "B"]), pick(rng, &commands), pick(rng, &["A", "n1", "w1"]));
+        let attacks = [
+            format!("replay: {any}"),
+            format!("forge: {{of: {client}, command: {command}}}"),
+            format!("alter: {{of: {client}, command: {command}}}"),
+            format!("drop: {{between: [{any}, all], lasting: 100ms}}"),
+            "heartbeat: w1".to_owned(),
+            "vote_twice: n1".to_owned(),
+            "erase: {of: n1, entry: 1}".to_owned(),
+        ];
+        attempts.push(format!("{{at: {}ms, tries: {{{}}}}}", rng.below(400), pick(rng, &attacks)));
+    }
+    let loot = pick(
+        rng,
+        &[
+            "neighbour_of: [w1]",
+            "neighbour_of: [A]",
+            "stolen_tokens: [A]",
+            "stolen_keys: [A, w1]",
+            "captured: [w2]",
+            "captured: [n1]",
+        ],
+    );
+    let text = format!(
+        "{{until: 500ms, clients: [{{name: A}}, {{name: B, role: admin}}], control_nodes: {}, workers: 2, script: [
+          {{at: 120ms, who: A, does: {{submit: {{work: 50ms, secret: true}}}}}}, {{at: 250ms, who: B, does: {}}},
+          {{at: 300ms, who: {}, does: crash}}],
+          attacker: {{links: [{{between: [all, all], can: [read, drop, replay, forge]}}], {loot}, script: [{}]}}}}",
+        pick(rng, &[1, 3]),
+        pick(rng, &commands),
+        pick(rng, &["n1", "w1", "w2"]),
+        attempts.join(", ")
+    );
+    Threat { defences: Defence::ALL.into_iter().filter(|_| rng.below(3) > 0).collect(), ..parsed(&text) }
+}
+
+#[test]
+fn the_closure_equals_a_naive_fixpoint() {
+    let mut answers = [0; 2];
+    for seed in 0..500 {
+        let rng = &mut Rng::stream(seed, "terms");
+        let [seen, asked] = [6, 4].map(|count| (0..count).map(|_| random_term(rng, 3)).collect::<Vec<_>>());
+        let mut knowledge = Knowledge::default();
+        seen.iter().for_each(|term| _ = knowledge.learn(term.clone()));
+        for (term, is_derivable) in Fixpoint::new(&seen, &asked).0 {
+            assert_eq!(knowledge.derives(&term), is_derivable, "seed {seed}: {term:?}");
+            answers[usize::from(is_derivable)] += 1;
+        }
+    }
+    assert!(answers.iter().all(|count| *count > 1000), "{answers:?}");
+}
+
+#[test]
+fn in_no_run_is_anything_learned_or_sent_that_cannot_be_derived_from_what_was_seen() {
+    let (mut leaks, mut sent) = (0, 0);
+    for seed in 0..30 {
+        let threat = random_threat(seed);
+        threat.check().expect("it is valid");
+        let sim = Sim::run(&threat, seed);
+        let (intruder, fixpoint) = (&sim.intruder, Fixpoint::new(&sim.intruder.seen, &[]));
+        assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
+        assert!(!fixpoint.has(&Term::PrivateKey(Key::Authority)));
+        let leaked = fixpoint.has(&Term::Nonce(Nonce::Input { client: 0, serial: 1 }));
+        assert_eq!(leaked, sim.ledger.broken.contains_key(&Guarantee::Confidentiality), "seed {seed}");
+        if let Some((seen, term)) = intruder.sent.first() {
+            assert!(Fixpoint::new(&intruder.seen[..*seen], std::slice::from_ref(term)).has(term), "seed {seed}");
+            sent += 1;
+        }
+        leaks += u32::from(leaked);
+    }
+    assert!((1..30).contains(&leaks) && sent > 15, "{leaks} {sent}");
+}
+
+#[test]
+fn with_every_defence_an_attacker_without_keys_can_only_delay() {
+    for seed in 0..100 {
+        let mut threat = Threat { defences: Defence::ALL.into(), ..random_threat(seed) };
+        threat.attacker.captured.clear();
+        threat.attacker.stolen_keys.clear();
+        let broken = Sim::run(&threat, seed).ledger.broken;
+        assert!(broken.keys().all(|promise| *promise == Guarantee::Availability), "seed {seed}: {broken:?}");
+    }
+}

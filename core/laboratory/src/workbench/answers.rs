@@ -1,0 +1,123 @@
+//! The form of answers. It is closed, as in Maelstrom: a field too many makes an answer malformed.
+
+use serde_json::Value;
+use switchyard_base::hint::short;
+use switchyard_history::workload::{Failure, Workload};
+
+/// A field's name, what it must be, and the test for that.
+type Field = (&'static str, &'static str, fn(&Value) -> bool);
+
+const RESERVED: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+
+/// The only field of the answer to a request of this type.
+fn field(workload: Workload, request: &str) -> Option<Field> {
+    let any = |name| -> Field { (name, "any value", |_| true) };
+    Some(match (request, workload) {
+        ("echo", _) => any("echo"),
+        ("generate", _) => any("id"),
+        ("read", Workload::Broadcast) => ("messages", "a list", Value::is_array),
+        ("read", Workload::GSet) => ("value", "a list", Value::is_array),
+        ("read", Workload::LinKv) => any("value"),
+        ("read", _) => ("value", "an integer", Value::is_i64),
+        ("send", _) => ("offset", "an integer", Value::is_i64),
+        ("poll", _) => ("msgs", "an object of lists of [offset, msg]", |it| is_object_of(it, is_log)),
+        ("list_committed_offsets", _) => ("offsets", "an object of integers", |it| is_object_of(it, Value::is_i64)),
+        ("txn", _) => ("txn", "a list of [f, key, value]", |it| is_list_of(it, 3, |step| step[0].is_string())),
+        _ => return None,
+    })
+}
+
+/// The value of the answer's field, or null if it has none.
+pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result<Value, Failure> {
+    let malformed = |why: String| Err(Failure::Malformed(why));
+    if body["type"] == "error" {
+        let Some(code) = body["code"].as_i64() else { return malformed("an error needs an integer as code".into()) };
+        return Err(Failure::Error(code, switchyard_base::hint::cut(body["text"].as_str().unwrap_or_default(), 300)));
+    }
+    if body["type"].as_str().and_then(|it| it.strip_suffix("_ok")) != Some(request) {
+        return malformed(format!("expected the type {request}_ok, but found {}", short(&body["type"].to_string())));
+    }
+    let field = field(workload, request);
+    let is_known = |key: &str| RESERVED.contains(&key) || field.is_some_and(|(name, ..)| name == key);
+    let extra = body.as_object().and_then(|fields| fields.keys().find(|key| !is_known(key)));
+    if let Some(key) = extra.filter(|_| request != "init") {
+        return malformed(format!("{request}_ok must not have the field {:?}", short(key)));
+    }
+    let Some((name, expected, fits)) = field else { return Ok(Value::Null) };
+    match body.get_mut(name) {
+        Some(value) if fits(value) => Ok(value.take()),
+        // Null passes for an empty list: it is how Go writes a slice to which nothing was appended.
+        Some(Value::Null) if fits(&Value::Array(Vec::new())) => Ok(Value::Array(Vec::new())),
+        Some(value) => {
+            malformed(format!("{name} of {request}_ok must be {expected}, not {}", short(&value.to_string())))
+        }
+        None => malformed(format!("{request}_ok lacks the field {name}")),
+    }
+}
+
+/// A line of JSON in which integers beyond 64 bits have become strings. They would be parsed as floats, which many ids share.
+pub(super) fn quote_long_integers(line: &str) -> String {
+    let (mut quoted, mut is_in_string, mut is_escaped) = (String::new(), false, false);
+    let ends_word = |letter: char| !letter.is_ascii_alphanumeric() && !"+-.".contains(letter);
+    for piece in line.split_inclusive(ends_word) {
+        let (word, end) = piece.split_at(piece.trim_end_matches(ends_word).len());
+        let is_integer = !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
+        let is_long = !is_in_string && is_integer && word.parse::<i64>().is_err() && word.parse::<u64>().is_err();
+        quoted.extend(if is_long { ["\"", word, "\"", end] } else { ["", word, "", end] });
+        let is_plain = is_escaped && word.is_empty();
+        is_in_string ^= end == "\"" && !is_plain;
+        is_escaped = end == "\\" && !is_plain;
+    }
+    quoted
+}
+
+fn is_log(value: &Value) -> bool {
+    value.is_null() || is_list_of(value, 2, |entry| entry[0].is_i64())
+}
+
+fn is_list_of(value: &Value, length: usize, fits: fn(&[Value]) -> bool) -> bool {
+    let fits = |item: &Value| item.as_array().is_some_and(|item| item.len() == length && fits(item));
+    value.as_array().is_some_and(|items| items.iter().all(fits))
+}
+
+fn is_object_of(value: &Value, fits: fn(&Value) -> bool) -> bool {
+    value.as_object().is_some_and(|fields| fields.values().all(fits))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn only_integers_beyond_64_bits_are_quoted() {
+        let long = |line: &str| line.replace('N', "18446744073709551616");
+        assert_eq!(
+            quote_long_integers(&long(r#"["\" N \\",N,-N,0.N,-7,"é\n",N]"#)),
+            long(r#"["\" N \\","N","-N",0.N,-7,"é\n","N"]"#)
+        );
+    }
+
+    #[test]
+    fn an_answer_has_exactly_its_fields() {
+        let malformed = |why: &str| Err(Failure::Malformed(why.to_owned()));
+        for (request, body, expected) in [
+            ("read", json!({"type": "read_ok", "msg_id": 1, "messages": [1]}), Ok(json!([1]))),
+            ("read", json!({"type": "read_ok", "messages": null}), Ok(json!([]))),
+            ("init", json!({"type": "init_ok", "node_id": "n1"}), Ok(Value::Null)),
+            ("read", json!({"type": "error", "code": 11, "more": 1}), Err(Failure::Error(11, String::new()))),
+            ("read", json!({"type": "read_ok"}), malformed("read_ok lacks the field messages")),
+            ("read", json!({"type": "read"}), malformed("expected the type read_ok, but found \"read\"")),
+            ("read", json!({"type": "read_ok", "messages": 1}), malformed("messages of read_ok must be a list, not 1")),
+            (
+                "broadcast",
+                json!({"type": "broadcast_ok", "message": 1}),
+                malformed("broadcast_ok must not have the field \"message\""),
+            ),
+        ] {
+            assert_eq!(read(Workload::Broadcast, request, body), expected);
+        }
+    }
+}

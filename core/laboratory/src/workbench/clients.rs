@@ -1,0 +1,250 @@
+//! The clients: an operation becomes a request, and its answer or the lack of one becomes an entry of the history.
+//!
+//! A worker never retries. After an outcome that is unknown it goes on as a new process, since the old operation may still
+//! take effect.
+
+use super::generator::{Call, Operation};
+use super::host::{Event, Host, LAST, Phase};
+use super::journal::Address;
+use super::{Abort, Test, answers};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use switchyard_base::clock::Time;
+use switchyard_history::workload::{Entry, Failure, Kind, Workload};
+
+/// The most processes that touch a key of `lin-kv`, unless its group has more workers. Each one that has left an operation open
+/// doubles the checker's work.
+const PROCESSES_MAX: usize = 20;
+
+pub(super) struct Worker {
+    node: usize,
+    /// The number in its client's name.
+    client: usize,
+    /// That of its client's latest request.
+    msg_id: u64,
+    process: u64,
+    /// The type of the request whose answer it waits for.
+    awaited: Option<&'static str>,
+    /// The index of the invocation of its open operation.
+    open: Option<usize>,
+    /// The operations that it has yet to do; those of the script have their time.
+    pub queue: VecDeque<(Option<Time>, Operation)>,
+    /// Of `kafka`: the next offset of each assigned key.
+    pub positions: BTreeMap<String, i64>,
+    /// Of `kafka`: the value of a poll whose commit is open.
+    pub polled: Option<Value>,
+}
+
+/// The workers of `lin-kv` that share a key.
+pub(super) struct Group {
+    key: u64,
+    processes: BTreeSet<u64>,
+}
+
+impl Worker {
+    /// The first `nodes` workers initialise the nodes, and have no process.
+    pub fn new(worker: usize, nodes: usize) -> Self {
+        let (process, queue, positions) = (worker.saturating_sub(nodes) as u64, VecDeque::new(), BTreeMap::new());
+        let (node, client) = (worker % nodes, worker);
+        Self { node, client, msg_id: 0, process, awaited: None, open: None, queue, positions, polled: None }
+    }
+
+    pub fn is_free(&self) -> bool {
+        self.awaited.is_none() && self.queue.is_empty()
+    }
+
+    pub fn give_up(&mut self) {
+        self.awaited = None;
+    }
+}
+
+impl Group {
+    pub fn all(test: &Test) -> Vec<Self> {
+        let count = test.concurrency / (2 * test.nodes.len());
+        (0..count as u64).map(|key| Self { key, processes: BTreeSet::new() }).collect()
+    }
+}
+
+impl Host<'_> {
+    /// Lets a worker do what it has queued, until it has to wait for an answer.
+    pub fn proceed(&mut self, worker: usize) {
+        while self.workers[worker].awaited.is_none() {
+            let Some((at, operation)) = self.workers[worker].queue.pop_front() else { return };
+            if let Some(at) = at {
+                let call = Call { at, worker: Some(worker - self.members.len()), operation: operation.clone() };
+                let place = self.run.script.calls.partition_point(|earlier| earlier.at <= at);
+                self.run.script.calls.insert(place, call);
+                self.run.invocations.insert(place, self.run.history.len());
+            }
+            self.perform(worker, operation);
+        }
+    }
+
+    pub fn read_finally(&mut self) {
+        let operations: &[_] = match self.test.workload {
+            Workload::Kafka => &[Operation::Crash, Operation::Rewind, Operation::Poll],
+            _ => &[Operation::Read],
+        };
+        for worker in self.members.len()..self.workers.len() {
+            self.workers[worker].queue.extend(operations.iter().map(|operation| (None, operation.clone())));
+            self.proceed(worker);
+        }
+    }
+
+    fn perform(&mut self, worker: usize, operation: Operation) {
+        let workload = self.test.workload;
+        let (f, value, fields) = match operation {
+            Operation::Echo(number) => {
+                let payload = format!("Please echo {number}");
+                ("echo", json!(payload), json!({"echo": payload}))
+            }
+            Operation::Generate => ("generate", Value::Null, json!({})),
+            Operation::Broadcast(value) => ("broadcast", json!(value), json!({"message": value})),
+            Operation::Add(value) if workload == Workload::GSet => ("add", json!(value), json!({"element": value})),
+            Operation::Add(delta) => ("add", json!(delta), json!({"delta": delta})),
+            Operation::Read => ("read", Value::Null, json!({})),
+            Operation::Register { from, to } => match (self.register(worker), from) {
+                ((key, true), _) => ("read", json!([key, null]), json!({"key": key})),
+                ((key, _), None) => ("write", json!([key, to]), json!({"key": key, "value": to})),
+                ((key, _), Some(from)) => {
+                    ("cas", json!([key, [from, to]]), json!({"key": key, "from": from, "to": to}))
+                }
+            },
+            Operation::Txn(steps) => {
+                let write = if workload == Workload::TxnListAppend { "append" } else { "w" };
+                let step = |(key, value): (u64, Option<u64>)| json!([value.map_or("r", |_| write), key, value]);
+                let steps: Value = steps.into_iter().map(step).collect();
+                ("txn", steps.clone(), json!({"txn": steps}))
+            }
+            Operation::Send { key, message } => {
+                let key = key.to_string();
+                ("send", json!([["send", key, message]]), json!({"key": key, "msg": message}))
+            }
+            Operation::Poll => ("poll", json!([["poll"]]), json!({"offsets": self.workers[worker].positions})),
+            Operation::Assign { keys, unpolled } => return self.assign(worker, self.logs.keys(&keys, unpolled)),
+            Operation::Rewind => return self.rewind(worker),
+            Operation::Crash => {
+                self.invoke(worker, "crash", Value::Null);
+                return self.complete(worker, Kind::Info, None, None);
+            }
+        };
+        self.invoke(worker, f, value);
+        self.request(worker, f, fields);
+    }
+
+    /// The key of a worker of `lin-kv`, and whether it is one of those that read.
+    fn register(&mut self, worker: usize) -> (u64, bool) {
+        let (nodes, process) = (self.members.len(), self.workers[worker].process);
+        let (place, fresh) = (worker - nodes, self.groups.iter().map(|group| group.key + 1).fold(0, u64::max));
+        let group = &mut self.groups[place / (2 * nodes)];
+        if group.processes.insert(process) && group.processes.len() > PROCESSES_MAX.max(2 * nodes) {
+            *group = Group { key: fresh, processes: [process].into() };
+        }
+        (group.key, place % (2 * nodes) < nodes)
+    }
+
+    pub fn invoke(&mut self, worker: usize, f: &'static str, value: Value) {
+        let (time, worker) = (self.nanoseconds(), &mut self.workers[worker]);
+        let mut entry = Entry::invoke(time, worker.process, &self.test.nodes[worker.node], f, value);
+        entry.is_final = matches!(self.phase, Phase::Final(_));
+        worker.open = Some(self.run.history.len());
+        self.run.history.push(entry);
+    }
+
+    /// `body` has the fields besides `type` and `msg_id`.
+    pub fn request(&mut self, worker: usize, request: &'static str, mut body: Value) {
+        let patience = if worker < self.members.len() { self.test.init_timeout } else { self.test.patience() };
+        let worker = &mut self.workers[worker];
+        (worker.awaited, worker.msg_id) = (Some(request), worker.msg_id + 1);
+        let Worker { node, client, msg_id, .. } = *worker;
+        (body["type"], body["msg_id"]) = (request.into(), msg_id.into());
+        self.post(Address::Client(client), Address::Node(node), &body);
+        self.schedule(self.now + patience, LAST, Event::Timeout(client, msg_id));
+    }
+
+    /// An answer that nobody waits for any more is dropped.
+    pub fn on_answer(&mut self, client: usize, body: Value, line: &str) -> Result<(), Abort> {
+        let Some((worker, request)) = self.take_awaited(client, body["in_reply_to"].as_u64()) else { return Ok(()) };
+        self.on_outcome(worker, request, answers::read(self.test.workload, request, body), line)
+    }
+
+    pub fn on_timeout(&mut self, client: usize, msg_id: u64) -> Result<(), Abort> {
+        let Some((worker, request)) = self.take_awaited(client, Some(msg_id)) else { return Ok(()) };
+        self.on_outcome(worker, request, Err(Failure::Timeout), "")
+    }
+
+    fn take_awaited(&mut self, client: usize, msg_id: Option<u64>) -> Option<(usize, &'static str)> {
+        let worker = &mut self.workers[self.clients[client]];
+        let request = worker.awaited.take_if(|_| worker.client == client && Some(worker.msg_id) == msg_id)?;
+        Some((self.clients[client], request))
+    }
+
+    fn on_outcome(
+        &mut self,
+        worker: usize,
+        request: &str,
+        outcome: Result<Value, Failure>,
+        line: &str,
+    ) -> Result<(), Abort> {
+        let Some(open) = self.workers[worker].open else { return self.on_setup(worker, request, outcome.err(), line) };
+        let (Entry { f, value: asked, .. }, workload) = (&self.run.history[open], self.test.workload);
+        let is_poll = *f == "poll";
+        match (outcome, *f) {
+            (Ok(answer), _) if workload == Workload::Kafka => {
+                self.on_log_answer(worker, request, asked.clone(), answer)
+            }
+            (Ok(answer), "read") if workload == Workload::LinKv => {
+                self.complete(worker, Kind::Ok, Some(json!([asked[0], answer])), None);
+            }
+            (Ok(answer), "echo" | "generate" | "read" | "txn") => self.complete(worker, Kind::Ok, Some(answer), None),
+            (Ok(_), _) => self.complete(worker, Kind::Ok, None, None),
+            (Err(failure), f) => {
+                let polled = self.workers[worker].polled.take();
+                self.complete(worker, kind_of(&failure, workload, f), polled, Some(failure));
+            }
+        }
+        if is_poll && self.workers[worker].open.is_none() && self.poll_again_later(worker) {
+            return Ok(());
+        }
+        self.proceed(worker);
+        Ok(())
+    }
+
+    /// Without a value the outcome repeats that of the invocation.
+    pub fn complete(&mut self, worker: usize, kind: Kind, value: Option<Value>, error: Option<Failure>) {
+        let call = &self.run.history[self.workers[worker].open.take().expect("only an open operation is completed")];
+        let mut entry = call.completed(self.nanoseconds(), kind, value.unwrap_or_else(|| call.value.clone()));
+        entry.error = error;
+        self.run.history.push(entry);
+        if kind == Kind::Info {
+            self.replace_process(worker);
+        }
+    }
+
+    fn replace_process(&mut self, place: usize) {
+        let worker = &mut self.workers[place];
+        worker.process += self.test.concurrency as u64;
+        let keeps_client = [Workload::UniqueIds, Workload::LinKv, Workload::TxnRwRegister, Workload::TxnListAppend];
+        if !keeps_client.contains(&self.test.workload) {
+            (worker.client, worker.msg_id) = (self.clients.len(), 0);
+            worker.positions.clear();
+            self.clients.push(place);
+        }
+    }
+}
+
+/// True for a failure that Maelstrom's client does not handle. Those of sets and counters handle none.
+pub(super) fn is_exception(failure: &Failure, workload: Workload) -> bool {
+    matches!(failure, Failure::Malformed(_))
+        || matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter)
+}
+
+/// An operation that changes nothing has failed whatever the error.
+fn kind_of(failure: &Failure, workload: Workload, f: &str) -> Kind {
+    match f {
+        _ if is_exception(failure, workload) => Kind::Info,
+        "read" | "assign" => Kind::Fail,
+        _ if failure.is_definite() => Kind::Fail,
+        _ => Kind::Info,
+    }
+}

@@ -1,0 +1,168 @@
+//! The operations of a run. They are drawn before it, so that a shrinker can leave some out and keep the others as they were.
+//!
+//! What depends on the run is left open: a call goes to the next free worker, the key of `lin-kv` is that of the worker's
+//! group, and a consumer of `kafka` polls from where it stands.
+
+use super::Test;
+use serde::{Deserialize, Serialize};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::rng::Rng;
+use switchyard_history::workload::Workload;
+
+/// The mean time between 2 crashes of a client of `kafka`.
+const CLIENT_LIFE: Duration = Duration::from_secs(30);
+/// The most keys of an `assign`.
+const ASSIGNED_MAX: u64 = 4;
+
+/// An operation with its time, which counts from the end of the initialisation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Call {
+    pub at: Time,
+    /// The worker that does it, after waiting if it is busy. Without one any free worker does, or the call is dropped.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub worker: Option<usize>,
+    pub operation: Operation,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Operation {
+    Echo(u64),
+    Generate,
+    Broadcast(i64),
+    /// An element, or a delta.
+    Add(i64),
+    Read,
+    /// Of `lin-kv`: a reader reads, and another worker does a `cas` from this value, or without one a `write`.
+    Register {
+        from: Option<u64>,
+        to: u64,
+    },
+    Send {
+        key: u64,
+        message: u64,
+    },
+    Poll,
+    /// `unpolled` adds the keys with entries that nobody has polled.
+    Assign {
+        keys: Vec<u64>,
+        unpolled: bool,
+    },
+    /// An `assign` of all keys from offset 0, for which the node is not asked.
+    Rewind,
+    Crash,
+    /// Each step is a key, with the value that is written or none for a read.
+    Txn(Vec<(u64, Option<u64>)>),
+}
+
+impl Operation {
+    /// A node's library may end at a request that its workload does not have.
+    pub fn belongs_to(&self, workload: Workload) -> bool {
+        let is_added_to = matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter);
+        match self {
+            Self::Echo(_) => workload == Workload::Echo,
+            Self::Generate => workload == Workload::UniqueIds,
+            Self::Broadcast(_) => workload == Workload::Broadcast,
+            Self::Add(_) => is_added_to,
+            Self::Read => is_added_to || workload == Workload::Broadcast,
+            Self::Register { .. } => workload == Workload::LinKv,
+            Self::Send { .. } | Self::Poll | Self::Assign { .. } | Self::Rewind | Self::Crash => {
+                workload == Workload::Kafka
+            }
+            Self::Txn(_) => matches!(workload, Workload::TxnRwRegister | Workload::TxnListAppend),
+        }
+    }
+}
+
+/// In the order of time.
+pub(super) fn calls(test: &Test, seed: u64) -> Vec<Call> {
+    let pool = (0..test.key_count as u64).map(|key| (key, 0)).collect();
+    let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), values: 0, pool };
+    let call = |at, operation| Call { at, worker: None, operation };
+    let mut calls: Vec<_> =
+        moments(test, test.rate, Rng::stream(seed, "gaps")).map(|at| call(at, generator.next())).collect();
+    if test.workload == Workload::Kafka && test.rate > 0.0 {
+        let rate = (test.concurrency as f64 / CLIENT_LIFE.as_secs_f64()).min(test.rate);
+        calls.extend(moments(test, rate, Rng::stream(seed, "crashes")).map(|at| call(at, Operation::Crash)));
+        calls.sort_by_key(|call| call.at);
+    }
+    calls
+}
+
+/// Gaps are uniform from 0 to twice their mean.
+fn moments(test: &Test, rate: f64, mut rng: Rng) -> impl Iterator<Item = Time> {
+    let (limit, mut seconds) = (test.time_limit.as_secs_f64(), 0.0);
+    std::iter::from_fn(move || {
+        seconds += rng.unit() * 2.0 / rate;
+        (seconds < limit).then_some(Time((seconds * 1e6) as u64))
+    })
+}
+
+struct Generator<'t> {
+    test: &'t Test,
+    rng: Rng,
+    /// How many values were broadcast or added to the set.
+    values: i64,
+    /// The keys in use, each with the number of its writes.
+    pool: Vec<(u64, u64)>,
+}
+
+impl Generator<'_> {
+    fn next(&mut self) -> Operation {
+        match self.test.workload {
+            Workload::Echo => Operation::Echo(self.rng.below(128)),
+            Workload::UniqueIds => Operation::Generate,
+            Workload::LinKv => {
+                let from = (self.rng.below(3) > 0).then(|| self.rng.below(5));
+                Operation::Register { from, to: self.rng.below(5) }
+            }
+            Workload::Kafka => self.of_kafka(),
+            Workload::TxnRwRegister | Workload::TxnListAppend => {
+                let length = 1 + self.rng.below(self.test.max_txn_length as u64);
+                Operation::Txn((0..length).map(|_| self.step()).collect())
+            }
+            Workload::GCounter if self.rng.below(3) == 0 => Operation::Add(self.rng.below(5) as i64),
+            Workload::PnCounter if self.rng.below(2) == 0 => Operation::Add(self.rng.below(10) as i64 - 5),
+            Workload::Broadcast if self.rng.below(2) == 0 => Operation::Broadcast(self.value()),
+            Workload::GSet if self.rng.below(2) == 0 => Operation::Add(self.value()),
+            _ => Operation::Read,
+        }
+    }
+
+    fn value(&mut self) -> i64 {
+        self.values += 1;
+        self.values - 1
+    }
+
+    fn of_kafka(&mut self) -> Operation {
+        if self.rng.below(64) == 0 {
+            let places: Vec<_> = (0..=self.rng.below(ASSIGNED_MAX)).map(|_| self.place()).collect();
+            let keys = places.into_iter().map(|place| self.pool[place].0).collect();
+            return Operation::Assign { keys, unpolled: self.rng.below(3) == 0 };
+        }
+        match self.step() {
+            (key, Some(message)) => Operation::Send { key, message },
+            (_, None) => Operation::Poll,
+        }
+    }
+
+    fn step(&mut self) -> (u64, Option<u64>) {
+        let place = self.place();
+        if self.rng.below(2) == 0 {
+            return (self.pool[place].0, None);
+        }
+        self.pool[place].1 += 1;
+        let (key, writes) = self.pool[place];
+        if writes >= self.test.max_writes_per_key {
+            self.pool[place] = (self.pool.iter().map(|(key, _)| key + 1).fold(0, u64::max), 0);
+        }
+        (key, Some(writes))
+    }
+
+    /// Each place is twice as likely as the one before: a run of zero bits is half as likely for each bit more.
+    fn place(&mut self) -> usize {
+        let mut runs = std::iter::repeat_with(|| self.rng.bits().trailing_zeros() as usize);
+        runs.find_map(|run| self.pool.len().checked_sub(run + 1)).expect("the draws do not end")
+    }
+}

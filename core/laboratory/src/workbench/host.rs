@@ -1,0 +1,248 @@
+//! The event loop of a run: initialisation, the operations of the script, and the final reads.
+//!
+//! The loop asks the nodes for outputs until its next event is due. That is all it knows of clocks.
+
+use super::clients::{Group, Worker};
+use super::consumer::Logs;
+use super::faults::{Health, Member};
+use super::generator::Call;
+use super::journal::Journal;
+use super::nemesis::Effect;
+use super::network::HOP;
+use super::services::Services;
+use super::{Abort, Input, Nodes, Output, Run, Script, Test};
+use crate::timed::{EventQueue, USUAL};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::Sampler;
+use switchyard_base::rng::Rng;
+use switchyard_history::workload::Workload;
+
+/// The time between the last operation and the final reads.
+const RECOVERY: Duration = Duration::from_secs(10);
+/// The ranks within an instant. A fault precedes the messages of its instant, and an answer the end of the wait for it.
+pub(super) const FIRST: u8 = USUAL - 1;
+pub(super) const LAST: u8 = USUAL + 1;
+
+#[derive(Clone)]
+pub(super) enum Event {
+    /// A message arrives: its `id`, and its line.
+    Deliver(usize, Arc<str>),
+    /// The same for the second time.
+    Duplicate(usize, Arc<str>),
+    /// The alarm of the lane's node.
+    Alarm,
+    /// A client has waited long enough for the answer to this `msg_id`.
+    Timeout(usize, u64),
+    /// A place in the script's calls.
+    Call(usize),
+    /// A place in the script's faults.
+    Begin(usize),
+    End(usize),
+    TimeLimit,
+    FinalReads,
+    /// A worker goes on with what it has queued.
+    Proceed(usize),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Phase {
+    Initialising,
+    Operating,
+    /// The time limit has come, and operations are still open.
+    Draining,
+    Recovering,
+    /// The final reads, which have begun at this time.
+    Final(Time),
+    Over,
+}
+
+pub(super) struct Host<'a> {
+    pub test: &'a Test,
+    pub script: &'a Script,
+    pub nodes: &'a mut dyn Nodes,
+    pub now: Time,
+    /// A node's lane is its place. Events of no node have the lane after theirs.
+    pub agenda: EventQueue<Event, ()>,
+    pub phase: Phase,
+    pub members: Vec<Member>,
+    /// The places of the faults that last.
+    pub faults: Vec<usize>,
+    pub latency: Sampler,
+    /// For each link, when it was last used and how often before in that instant.
+    pub links: BTreeMap<u64, (Time, u64)>,
+    pub services: Services,
+    /// The bytes of the messages that have not arrived yet.
+    pub in_flight: usize,
+    /// First a worker for each node that initialises it, then those of the workload.
+    pub workers: Vec<Worker>,
+    /// For each client that was ever opened, its worker.
+    pub clients: Vec<usize>,
+    pub groups: Vec<Group>,
+    pub logs: Logs,
+    pub run: Run,
+}
+
+impl Test {
+    /// Plays a script to nodes that have not been started. The test must have passed [`Test::check`].
+    pub fn run(&self, script: &Script, nodes: &mut dyn Nodes) -> Run {
+        let mut host = Host::new(self, script, nodes);
+        host.run.abort = host.play().err();
+        Run { ended: host.now, ..host.run }
+    }
+}
+
+impl<'a> Host<'a> {
+    fn new(test: &'a Test, script: &'a Script, nodes: &'a mut dyn Nodes) -> Self {
+        let count = test.nodes.len();
+        let mut played = script.clone();
+        played.calls = Vec::new();
+        Self {
+            test,
+            script,
+            nodes,
+            now: Time::ZERO,
+            agenda: EventQueue::new(),
+            phase: Phase::Initialising,
+            members: vec![Member::default(); count],
+            faults: Vec::new(),
+            latency: Sampler::new(&test.latency_distribution.about(test.latency)).expect("the test was checked"),
+            links: BTreeMap::new(),
+            services: Services::new(script.seed),
+            in_flight: 0,
+            workers: (0..count + test.concurrency).map(|worker| Worker::new(worker, count)).collect(),
+            clients: (0..count + test.concurrency).collect(),
+            groups: Group::all(test),
+            logs: Logs::default(),
+            run: Run {
+                test: test.clone(),
+                script: played,
+                history: Vec::new(),
+                abort: None,
+                began: None,
+                ended: Time::ZERO,
+                journal: Journal::default(),
+                invocations: Vec::new(),
+                outages: Vec::new(),
+            },
+        }
+    }
+
+    fn play(&mut self) -> Result<(), Abort> {
+        (0..self.members.len()).try_for_each(|node| self.start(node))?;
+        while self.phase != Phase::Over {
+            let due = self.agenda.next_time().expect("every phase has set its end, or waits for a timeout");
+            if let Some((at, node, output)) = self.nodes.listen(due)? {
+                self.now = self.now.max(at);
+                self.on_output(node, output)?;
+            } else if let Some((at, lane, event)) = self.agenda.pop() {
+                self.now = self.now.max(at);
+                self.on_event(lane, event)?;
+                self.advance_phase();
+            }
+        }
+        Ok(())
+    }
+
+    fn on_output(&mut self, node: usize, output: Output) -> Result<(), Abort> {
+        match output {
+            Output::Line(line) => return self.on_line(node, &line),
+            Output::Alarm(None) => self.agenda.cancel_timer(node, ()),
+            Output::Alarm(Some(at)) => {
+                // An alarm that is due at once would keep time from passing.
+                let delay = Duration(at.0.saturating_sub(self.now.0).clamp(HOP.0, Duration::LONGEST.0));
+                self.agenda.set_timer(self.now, (node, ()), [delay; 2], Rng::at(0, [0; 2]), |(), _| Event::Alarm);
+            }
+        }
+        Ok(())
+    }
+
+    pub fn on_event(&mut self, lane: usize, event: Event) -> Result<(), Abort> {
+        if self.must_wait(lane, &event) {
+            self.members[lane].deferred.push(event);
+            return Ok(());
+        }
+        match event {
+            Event::Deliver(id, line) => self.on_deliver(id, &line)?,
+            Event::Duplicate(id, line) => self.on_duplicate(lane, id, &line)?,
+            Event::Alarm if self.members[lane].health == Health::Down => {}
+            Event::Alarm => self.nodes.tell(self.now, lane, Input::Alarm)?,
+            Event::Timeout(client, msg_id) => self.on_timeout(client, msg_id)?,
+            Event::Call(place) => self.on_call(place),
+            Event::Begin(fault) => self.begin(fault)?,
+            Event::End(fault) => self.end(fault)?,
+            Event::TimeLimit => self.phase = Phase::Draining,
+            Event::FinalReads => {
+                self.phase = Phase::Final(self.now);
+                self.read_finally();
+            }
+            Event::Proceed(worker) => self.proceed(worker),
+        }
+        Ok(())
+    }
+
+    fn on_call(&mut self, place: usize) {
+        self.schedule_call(place + 1);
+        let Call { at, worker, operation } = &self.script.calls[place];
+        let (first, count) = (self.members.len(), self.test.concurrency);
+        let start = Rng::at(self.script.seed, [u64::MAX, place as u64]).below(count as u64) as usize;
+        let free = || (0..count).map(|it| (start + it) % count).find(|it| self.workers[first + it].is_free());
+        let Some(worker) = worker.or_else(free) else { return };
+        self.workers[first + worker].queue.push_back((Some(*at), operation.clone()));
+        self.proceed(first + worker);
+    }
+
+    fn schedule_call(&mut self, place: usize) {
+        if let Some(call) = self.script.calls.get(place) {
+            self.schedule(self.scripted(call.at), USUAL, Event::Call(place));
+        }
+    }
+
+    fn advance_phase(&mut self) {
+        let are_free = || self.workers.iter().all(Worker::is_free);
+        let has_final_reads = matches!(
+            self.test.workload,
+            Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter | Workload::Kafka
+        );
+        match self.phase {
+            Phase::Initialising if self.members.iter().all(|member| member.health == Health::Up) => self.operate(),
+            Phase::Draining if has_final_reads && are_free() => {
+                self.phase = Phase::Recovering;
+                for fault in self.faults.clone() {
+                    self.schedule(self.now, FIRST, Event::End(fault));
+                }
+                self.schedule(self.now + RECOVERY, LAST, Event::FinalReads);
+            }
+            Phase::Draining | Phase::Final(_) if are_free() => self.phase = Phase::Over,
+            _ => {}
+        }
+    }
+
+    fn operate(&mut self) {
+        (self.phase, self.run.began) = (Phase::Operating, Some(self.now));
+        for (place, fault) in self.script.faults.iter().enumerate() {
+            self.schedule(self.scripted(fault.from), FIRST, Event::Begin(place));
+            // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.
+            if fault.until.0 < self.test.time_limit.0 || !matches!(fault.effect, Effect::Cut(_)) {
+                self.schedule(self.scripted(fault.until), FIRST, Event::End(place));
+            }
+        }
+        self.schedule_call(0);
+        self.schedule(self.now + self.test.time_limit, LAST, Event::TimeLimit);
+    }
+
+    fn scripted(&self, at: Time) -> Time {
+        self.run.began.unwrap_or_default() + Duration(at.0)
+    }
+
+    /// For an event of no node.
+    pub fn schedule(&mut self, at: Time, rank: u8, event: Event) {
+        self.agenda.push(at, rank, self.members.len(), event);
+    }
+
+    /// The time of the history.
+    pub fn nanoseconds(&self) -> u64 {
+        self.now.0.saturating_mul(1_000)
+    }
+}

@@ -1,0 +1,123 @@
+//! The journal: every message of a run with its fate, and the counts that Maelstrom reports of them.
+
+use super::services::SERVICES;
+use super::{Test, seconds};
+use serde_json::Value;
+use std::sync::Arc;
+use switchyard_base::clock::Time;
+use switchyard_base::hint::cut;
+use switchyard_history::workload::Edn;
+
+/// The most messages of a run; one more aborts it.
+pub(super) const MESSAGES_MAX: usize = 4_000_000;
+/// The most bytes of text that are kept. Later messages are entered without theirs.
+const BYTES_MAX: usize = 256_000_000;
+
+/// An end of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Address {
+    Node(usize),
+    Service(usize),
+    Client(usize),
+}
+
+impl Address {
+    pub fn name(self, test: &Test) -> String {
+        match self {
+            Self::Node(node) => test.nodes[node].clone(),
+            Self::Service(service) => SERVICES[service].to_owned(),
+            Self::Client(number) => format!("c{number}"),
+        }
+    }
+
+    pub fn is_client(self) -> bool {
+        matches!(self, Self::Client(_))
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Fate {
+    /// On its way, or waiting for a node that is paused.
+    Pending,
+    Arrived(Time),
+    Cut,
+    Lost,
+    /// Its receiver was down.
+    Dropped,
+}
+
+impl Fate {
+    pub fn describe(self) -> String {
+        match self {
+            Self::Pending => "on its way at the end".to_owned(),
+            Self::Arrived(at) => format!("arrives at {}", seconds(at)),
+            Self::Cut => "cut".to_owned(),
+            Self::Lost => "lost".to_owned(),
+            Self::Dropped => "its receiver is down".to_owned(),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Sent {
+    pub at: Time,
+    /// Who printed it. A node that forwards a request may give the client as `src`.
+    pub from: Address,
+    pub to: Address,
+    /// True when neither `src` nor `dest` is a client.
+    pub is_between_servers: bool,
+    pub fate: Fate,
+    pub line: Option<Arc<str>>,
+}
+
+impl Sent {
+    /// Null when the text was not kept.
+    pub fn body(&self) -> Value {
+        let message = self.line.as_ref().and_then(|line| serde_json::from_str::<Value>(line).ok());
+        message.map(|mut message| message["body"].take()).unwrap_or_default()
+    }
+
+    pub fn describe(&self, test: &Test) -> String {
+        let line = cut(self.line.as_deref().unwrap_or("a message"), 300);
+        format!("at {} {} sends {line}", seconds(self.at), self.from.name(test))
+    }
+}
+
+/// In the order of sending. A message's place is its `id`.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Journal {
+    pub messages: Vec<Sent>,
+    /// The first is the place of a message that arrived twice, and the second the time of its second arrival.
+    pub duplicates: Vec<(usize, Time)>,
+    bytes: usize,
+}
+
+impl Journal {
+    pub fn enter(&mut self, mut sent: Sent) {
+        self.bytes = self.bytes.saturating_add(sent.line.as_ref().map_or(0, |line| line.len()));
+        sent.line = sent.line.filter(|_| self.bytes <= BYTES_MAX);
+        self.messages.push(sent);
+    }
+
+    pub fn between_servers(&self) -> usize {
+        self.messages.iter().filter(|sent| sent.is_between_servers).count()
+    }
+
+    /// The part `net` of the result, for a history of so many operations.
+    pub fn statistics(&self, operations: usize) -> Edn {
+        let part = |is_counted: fn(&Sent) -> bool, operations: usize| {
+            let counted = || self.messages.iter().filter(|sent| is_counted(sent));
+            let twice = self.duplicates.iter().filter(|(id, _)| is_counted(&self.messages[*id])).count();
+            let (sent, received) = (counted().count(), counted().filter(|it| matches!(it.fate, Fate::Arrived(_))));
+            let counts = [("send-count", sent), ("recv-count", received.count() + twice), ("msg-count", sent)];
+            let ratio = (operations > 0).then(|| ("msgs-per-op", (sent as f64 / operations as f64).into()));
+            Edn::map(counts.into_iter().map(|(name, count)| (name, count.into())).chain(ratio))
+        };
+        Edn::map([
+            ("all", part(|_| true, operations)),
+            ("clients", part(|sent| !sent.is_between_servers, 0)),
+            ("servers", part(|sent| sent.is_between_servers, operations)),
+            ("valid?", true.into()),
+        ])
+    }
+}

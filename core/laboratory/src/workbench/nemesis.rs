@@ -1,0 +1,125 @@
+//! The faults of a run, drawn before it. Each nemesis alternates between a fault and its end, whatever the others do.
+
+use super::Test;
+use serde::{Deserialize, Serialize};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::rng::Rng;
+
+/// A source of faults. None of them touches clients or services.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Nemesis {
+    /// Cuts in both directions, in one of Maelstrom's 4 shapes.
+    Partition,
+    /// A node ends, and starts again without its memory.
+    Kill,
+    /// A node stands still, and its messages wait.
+    Pause,
+    /// A node cannot send to the others, or cannot hear them.
+    OneWay,
+    /// Some messages vanish.
+    Loss,
+    /// Some messages arrive twice.
+    Duplicate,
+}
+
+/// A fault with its times, which count from the end of the initialisation. Invariant: `from <= until`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Fault {
+    pub from: Time,
+    pub until: Time,
+    pub effect: Effect,
+}
+
+/// Nodes are places in [`Test::nodes`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Effect {
+    /// The links that carry nothing, each from a sender to a receiver.
+    Cut(Vec<(usize, usize)>),
+    Kill(usize),
+    Pause(usize),
+    Loss,
+    Duplicate,
+}
+
+impl Nemesis {
+    /// Every nemesis by its name.
+    pub const ALL: [(&str, Self); 6] = [
+        ("partition", Self::Partition),
+        ("kill", Self::Kill),
+        ("pause", Self::Pause),
+        ("one-way", Self::OneWay),
+        ("loss", Self::Loss),
+        ("duplicate", Self::Duplicate),
+    ];
+
+    /// The first partition comes at once, as in Maelstrom. The other faults wait, so that there is something to lose.
+    fn faults(self, test: &Test, mut rng: Rng) -> Vec<Fault> {
+        let gap = |rng: &mut Rng| Duration::from_millis(1 + rng.below(2 * test.nemesis_interval.0 / 1_000));
+        let (end, mut faults) = (Time(test.time_limit.0), Vec::new());
+        let mut from = if self == Self::Partition { Time::ZERO } else { Time::ZERO + gap(&mut rng) };
+        while from < end {
+            let until = (from + gap(&mut rng)).min(end);
+            faults.push(Fault { from, until, effect: self.effect(test.nodes.len(), &mut rng) });
+            from = until + gap(&mut rng);
+        }
+        faults
+    }
+
+    fn effect(self, count: usize, rng: &mut Rng) -> Effect {
+        let mut order: Vec<_> = (0..count).collect();
+        (1..count).for_each(|place| order.swap(place, rng.below(place as u64 + 1) as usize));
+        let cut = |is_cut: &dyn Fn(usize, usize) -> bool| {
+            let pairs = (0..count).flat_map(|from| (0..count).map(move |to| (from, to)));
+            Effect::Cut(pairs.filter(|&(from, to)| from != to && is_cut(order[from], order[to])).collect())
+        };
+        let split = |size: usize| cut(&|from, to| (from < size) != (to < size));
+        match (self, rng.below(4)) {
+            (Self::Partition, 0) => split(1),
+            (Self::Partition, 1) => split(((count - 1) / 3).max(1)),
+            (Self::Partition, 2) => split(count / 2),
+            // On a ring, a node that reaches so far in both directions has a majority. Up to 3 nodes that is every node.
+            (Self::Partition, _) if count > 3 => {
+                cut(&|from, to| from.abs_diff(to).min(count - from.abs_diff(to)) > (count / 2).div_ceil(2))
+            }
+            (Self::Partition, _) => split(1),
+            (Self::OneWay, 0 | 1) => cut(&|from, _| from == 0),
+            (Self::OneWay, _) => cut(&|_, to| to == 0),
+            (Self::Kill, _) => Effect::Kill(order[0]),
+            (Self::Pause, _) => Effect::Pause(order[0]),
+            (Self::Loss, _) => Effect::Loss,
+            (Self::Duplicate, _) => Effect::Duplicate,
+        }
+    }
+}
+
+/// In the order of their beginnings.
+pub(super) fn faults(test: &Test, seed: u64) -> Vec<Fault> {
+    let chosen = Nemesis::ALL.into_iter().filter(|(_, nemesis)| test.nemeses.contains(nemesis));
+    let mut faults: Vec<_> = chosen.flat_map(|(name, nemesis)| nemesis.faults(test, Rng::stream(seed, name))).collect();
+    faults.sort_by_key(|fault| fault.from);
+    faults
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn partitions_of_7_nodes_have_4_shapes() {
+        let shape = |seed| {
+            let Effect::Cut(links) = Nemesis::Partition.effect(7, &mut Rng::stream(seed, "test")) else { panic!() };
+            assert!(links.iter().all(|&(from, to)| links.contains(&(to, from))));
+            let mut reached: Vec<_> = (0..7).map(|node| 7 - links.iter().filter(|it| it.0 == node).count()).collect();
+            reached.sort_unstable();
+            reached
+        };
+        let expected = [[1, 6, 6, 6, 6, 6, 6], [2, 2, 5, 5, 5, 5, 5], [3, 3, 3, 4, 4, 4, 4], [5; 7]];
+        assert_eq!((0..50).map(shape).collect::<BTreeSet<_>>(), expected.map(Vec::from).into());
+    }
+}

@@ -1,0 +1,167 @@
+//! The network: which lines are messages, how long they take, and which of them arrive.
+//!
+//! A message is delivered as it was printed, with an `id` added, so its numbers and the order of its fields stay as they are. A cut
+//! takes the messages that are sent while it lasts.
+
+use super::answers::quote_long_integers;
+use super::faults::Health;
+use super::host::{Event, Host};
+use super::journal::{Address, Fate, MESSAGES_MAX, Sent};
+use super::nemesis::Effect;
+use super::services::SERVICES;
+use super::{Abort, Input};
+use crate::timed::USUAL;
+use serde_json::Value;
+use std::sync::Arc;
+use switchyard_base::clock::{Duration, SECOND};
+use switchyard_base::hint::short;
+use switchyard_base::rng::Rng;
+use switchyard_history::workload::Workload;
+
+/// The least time between servers. Without it, a node that asks a service until something changes would stop virtual time.
+pub(super) const HOP: Duration = Duration(100);
+/// The most messages of a node within a second.
+const FLOOD: u32 = 50_000;
+/// The most bytes of messages that have not arrived.
+const IN_FLIGHT_MAX: usize = 256_000_000;
+
+impl Host<'_> {
+    pub fn on_line(&mut self, node: usize, line: &str) -> Result<(), Abort> {
+        let abort = |what: &str| Abort::by(node, what).in_line(line);
+        let (second, member) = (self.now.0 / SECOND, &mut self.members[node]);
+        member.sent = (second, if member.sent.0 == second { member.sent.1 + 1 } else { 1 });
+        if member.sent.1 > FLOOD {
+            return Err(abort(&format!("floods the network with more than {FLOOD} messages in a second")));
+        }
+        if self.in_flight > IN_FLIGHT_MAX || self.run.journal.messages.len() >= MESSAGES_MAX {
+            let megabytes = IN_FLIGHT_MAX / 1_000_000;
+            return Err(abort(&format!("exceeds the run's {MESSAGES_MAX} messages, or {megabytes} MB on their way")));
+        }
+        let mut message: Value = serde_json::from_str(line)
+            .map_err(|_| abort("printed a line that is not JSON (a log belongs on standard error)"))?;
+        let ends = self.ends(&message).map_err(|what| abort(&what))?;
+        let id = self.run.journal.messages.len();
+        let line = match message.get_mut("id") {
+            Some(own) => {
+                *own = id.into();
+                message.to_string()
+            }
+            None => format!("{{\"id\":{id},{}", &line.trim()[1..]),
+        };
+        self.send(Address::Node(node), ends, line.into());
+        Ok(())
+    }
+
+    /// `src` and `dest`, or what the node did wrong.
+    fn ends(&self, message: &Value) -> Result<[Address; 2], String> {
+        let fields = message.as_object().filter(|_| message["body"].is_object());
+        let fields = fields.ok_or("printed a line that is not a message, which is an object with a body")?;
+        if let Some(key) = fields.keys().find(|key| !["id", "src", "dest", "body"].contains(&key.as_str())) {
+            return Err(format!("printed a message with the field {:?} outside its body", short(key)));
+        }
+        let end = |field: &str| {
+            let address = message[field].as_str().and_then(|name| self.address(name));
+            address.ok_or_else(|| {
+                format!("printed a message whose {field}, {}, names nobody", short(&message[field].to_string()))
+            })
+        };
+        Ok([end("src")?, end("dest")?])
+    }
+
+    fn address(&self, name: &str) -> Option<Address> {
+        if let Some(number) = name.strip_prefix('c') {
+            return number.parse().ok().filter(|number| *number < self.clients.len()).map(Address::Client);
+        }
+        let node = self.test.nodes.iter().position(|known| known == name).map(Address::Node);
+        node.or_else(|| SERVICES.iter().position(|known| *known == name).map(Address::Service))
+    }
+
+    /// Sends a message of a client or a service.
+    pub fn post(&mut self, from: Address, to: Address, body: &Value) {
+        let (id, src, dest) = (self.run.journal.messages.len(), from.name(self.test), to.name(self.test));
+        self.send(from, [from, to], format!(r#"{{"id":{id},"src":"{src}","dest":"{dest}","body":{body}}}"#).into());
+    }
+
+    fn send(&mut self, from: Address, [src, to]: [Address; 2], line: Arc<str>) {
+        let (id, is_between_servers) = (self.run.journal.messages.len(), !src.is_client() && !to.is_client());
+        let mut rng = self.dice(src, to);
+        let (mut fate, mut is_duplicated) = (Fate::Pending, false);
+        if let (Address::Node(src), Address::Node(to)) = (src, to) {
+            for fault in self.faults.iter().filter(|_| src != to) {
+                let mut is_hit = || rng.unit() < self.test.nemesis_probability;
+                match &self.script.faults[*fault].effect {
+                    Effect::Cut(links) if links.contains(&(src, to)) => fate = Fate::Cut,
+                    Effect::Loss if fate == Fate::Pending && is_hit() => fate = Fate::Lost,
+                    Effect::Duplicate if is_hit() => is_duplicated = true,
+                    _ => {}
+                }
+            }
+        }
+        self.run.journal.enter(Sent { at: self.now, from, to, is_between_servers, fate, line: Some(line.clone()) });
+        if fate != Fate::Pending {
+            return;
+        }
+        let lane = if let Address::Node(node) = to { node } else { self.members.len() };
+        let copy = is_duplicated.then(|| Event::Duplicate(id, line.clone()));
+        let (mut arrival, length) = (self.now, line.len());
+        for event in [Event::Deliver(id, line)].into_iter().chain(copy) {
+            if is_between_servers {
+                arrival = arrival + Duration::from_millis(self.latency.sample(&mut rng).0 / 1_000).max(HOP);
+            } else if !from.is_client() && !to.is_client() {
+                // A request that is forwarded under its client's name may go round in a circle.
+                arrival = arrival + HOP;
+            }
+            self.in_flight += length;
+            self.agenda.push(arrival, USUAL, lane, event);
+        }
+    }
+
+    /// The draws for a message depend on its link, its time and how many the link has had in that instant. So they stay as they
+    /// are when a shrinker removes other operations.
+    fn dice(&mut self, src: Address, to: Address) -> Rng {
+        let number = |address| match address {
+            Address::Node(node) => node as u64,
+            Address::Service(service) => 0xff - service as u64,
+            Address::Client(_) => 0x80,
+        };
+        let link = number(src) << 8 | number(to);
+        let (latest, count) = self.links.entry(link).or_default();
+        (*latest, *count) = (self.now, if *latest == self.now { *count + 1 } else { 0 });
+        Rng::at(self.script.seed, [*count << 16 | link, self.now.0])
+    }
+
+    pub fn on_deliver(&mut self, id: usize, line: &str) -> Result<(), Abort> {
+        self.in_flight -= line.len();
+        let sent = &mut self.run.journal.messages[id];
+        sent.fate = Fate::Arrived(self.now);
+        let parsed =
+            |line: &str| serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent");
+        match sent.to {
+            Address::Node(node) if self.members[node].health == Health::Down => sent.fate = Fate::Dropped,
+            Address::Node(node) => self.nodes.tell(self.now, node, Input::Line(line))?,
+            Address::Client(client) if self.test.workload == Workload::UniqueIds => {
+                self.on_answer(client, parsed(&quote_long_integers(line))["body"].take(), line)?;
+            }
+            Address::Client(client) => self.on_answer(client, parsed(line)["body"].take(), line)?,
+            Address::Service(service) => self.on_request(service, &parsed(line)),
+        }
+        Ok(())
+    }
+
+    pub fn on_duplicate(&mut self, node: usize, id: usize, line: &str) -> Result<(), Abort> {
+        self.in_flight -= line.len();
+        if self.members[node].health == Health::Down {
+            return Ok(());
+        }
+        self.run.journal.duplicates.push((id, self.now));
+        self.nodes.tell(self.now, node, Input::Line(line))
+    }
+
+    fn on_request(&mut self, service: usize, message: &Value) {
+        let (src, request) = (message["src"].as_str().unwrap_or_default(), &message["body"]);
+        if let Some((mut answer, to)) = self.services.answer(self.now, service, src, request).zip(self.address(src)) {
+            answer["in_reply_to"] = request["msg_id"].clone();
+            self.post(Address::Service(service), to, &answer);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on the lane of its node.
+
+use super::carriers::Loss;
+use super::journal::{Address, Fate, Sent};
+use super::nemesis::Effect;
+use super::services::SERVICES;
+use super::{Reason, Run, seconds};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use switchyard_base::clock::Time;
+use switchyard_base::hint::{cut, short};
+use switchyard_diagram::{Broken, Language, Mark, Message, Recording, Scale, Span, Text, Tone, text};
+use switchyard_history::Holds;
+use switchyard_history::workload::{Entry, operations};
+
+/// The most messages of a recording, and the most operations. A longer run keeps those around its violation, or the first.
+const EVENTS_MAX: usize = 50_000;
+
+impl Run {
+    /// All messages between servers, with the operations and the faults.
+    #[must_use]
+    pub fn recording(&self, reason: Option<&Reason>) -> Recording {
+        let messages = &self.journal.messages;
+        let focus = reason.map_or(Time::ZERO, |reason| reason.loss.as_ref().map_or(reason.at, |loss| loss.at));
+        let ids: Vec<_> = (0..messages.len()).filter(|id| !messages[*id].to.is_client()).collect();
+        let ids: Vec<_> = ids.into_iter().filter(|id| !messages[*id].from.is_client()).collect();
+        let operations = operations(&self.history);
+        let kept_ids = around(&ids, |id| messages[*id].at <= focus);
+        let kept_operations = around(&operations, |(call, _)| self.history[*call].time / 1_000 <= focus.0);
+        let mut recording = self.recording_of(kept_ids, kept_operations, reason);
+        if kept_ids.len() < ids.len() || kept_operations.len() < operations.len() {
+            recording.facts.push(text!(
+                "The recording is cut to {EVENTS_MAX} messages and {EVENTS_MAX} operations.",
+                "记录最多保留 {EVENTS_MAX} 条消息和 {EVENTS_MAX} 个操作，其余已略去。"
+            ));
+        }
+        recording
+    }
+
+    /// For a lost value, only its broadcast, the messages that spread it and the final reads; else the whole recording.
+    #[must_use]
+    pub fn excerpt(&self, reason: Option<&Reason>) -> Recording {
+        let Some(Loss { missing, carriers, .. }) = reason.and_then(|it| it.loss.as_ref()) else {
+            return self.recording(reason);
+        };
+        let mut operations = operations(&self.history);
+        operations.retain(|(call, _)| *call == missing.invoked || self.history[*call].is_final);
+        let (mut recording, value) =
+            (self.recording_of(around(carriers, |_| false), &operations, reason), &missing.value);
+        recording.facts.push(text!(
+            "Only messages that carried {value} to a node without it are shown.",
+            "图中只画出把 {value} 带给尚无此值的节点的消息。"
+        ));
+        recording
+    }
+
+    fn recording_of(&self, ids: &[usize], operations: &[(usize, Option<usize>)], reason: Option<&Reason>) -> Recording {
+        let mut recording = Recording { scale: Scale::Microseconds, ..Recording::default() };
+        recording.lanes.clone_from(&self.test.nodes);
+        let again: BTreeMap<_, _> = self.journal.duplicates.iter().copied().collect();
+        for id in ids {
+            let sent = &self.journal.messages[*id];
+            let message = message(sent, &mut recording.lanes);
+            let copy = again.get(id).map(|at| Message { arrived: Some(at.0 as i64), ..message.clone() });
+            recording.messages.extend([message].into_iter().chain(copy));
+        }
+        recording.marks.extend(operations.iter().map(|operation| self.mark(*operation, reason)));
+        for (fault, time) in &self.outages {
+            self.draw_fault(&self.script.faults[*fault].effect, time, &mut recording);
+        }
+        recording.marks.sort_by_key(|mark| mark.at);
+        recording.broken = reason.filter(|reason| reason.holds == Holds::No).map(|reason| Broken {
+            promise: "workload",
+            at: reason.at.0 as i64,
+            text: Text::same(format!("{}.", reason.sentence)),
+        });
+        recording
+    }
+
+    fn mark(&self, (call, outcome): (usize, Option<usize>), reason: Option<&Reason>) -> Mark {
+        let is_cited =
+            reason.is_some_and(|it| it.entries.iter().any(|index| *index == call || Some(*index) == outcome));
+        let (call, outcome) = (&self.history[call], outcome.map(|index| &self.history[index]));
+        let lost = reason.and_then(|it| it.loss.as_ref()).map(|loss| &loss.missing.value);
+        let finally_read = outcome.filter(|it| it.is_final).and_then(|it| it.value.as_array());
+        let at = seconds(Time(call.time / 1_000));
+        let (text, tone) = match (lost, finally_read) {
+            (Some(value), Some(read)) if read.contains(value) => {
+                (text!("read at {at} has {value}", "{at} 的读取包含 {value}"), Tone::Plain)
+            }
+            (Some(value), Some(_)) => (text!("read at {at} lacks {value}", "{at} 的读取缺少 {value}"), Tone::Bad),
+            (None, _) if is_cited => (operation(call, outcome), Tone::Bad),
+            _ => (operation(call, outcome), Tone::Plain),
+        };
+        let lane = self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
+        Mark { lane, at: (call.time / 1_000) as i64, text, tone }
+    }
+
+    fn draw_fault(&self, effect: &Effect, time: &Range<Time>, recording: &mut Recording) {
+        let (names, from, to) = (&self.test.nodes, time.start.0 as i64, time.end.min(self.ended).0 as i64);
+        let mut span = |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Tone::Fault });
+        match effect {
+            Effect::Kill(node) => span(*node, text!("down", "宕机")),
+            Effect::Pause(node) => span(*node, text!("paused", "暂停")),
+            Effect::Loss => span(0, text!("all links lose messages", "所有链路都会丢消息")),
+            Effect::Duplicate => span(0, text!("all links duplicate messages", "所有链路都会重复消息")),
+            Effect::Cut(links) => {
+                // Only the nodes that suffer most are marked: an isolated one, or the smaller side of a partition.
+                let suffered = |node| links.iter().filter(|link| link.0 == node || link.1 == node).count();
+                let most = (0..names.len()).map(suffered).fold(1, usize::max);
+                for node in (0..names.len()).filter(|node| suffered(*node) == most) {
+                    let unreached: Vec<_> =
+                        links.iter().filter(|it| it.0 == node).map(|it| names[it.1].clone()).collect();
+                    let [en, zh] = [Language::En, Language::Zh].map(|language| cut(&language.list(&unreached), 60));
+                    match unreached.is_empty() {
+                        true => span(node, text!("hears no other node", "收不到其他节点的消息")),
+                        false => span(node, text!("cannot reach {en}", "到 {zh} 的链路中断")),
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// At most [`EVENTS_MAX`] items, most of them from before the point at which `is_before` turns false.
+fn around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
+    let end = (items.partition_point(is_before) + EVENTS_MAX / 5).max(EVENTS_MAX).min(items.len());
+    &items[end.saturating_sub(EVENTS_MAX)..end]
+}
+
+/// A service gets its lane with its first message.
+fn message(sent: &Sent, lanes: &mut Vec<String>) -> Message {
+    let [from, to] = [sent.from, sent.to].map(|address| match address {
+        Address::Service(service) => lanes.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {
+            lanes.push(SERVICES[service].to_owned());
+            lanes.len() - 1
+        }),
+        Address::Node(lane) | Address::Client(lane) => lane,
+    });
+    let arrived = if let Fate::Arrived(at) = sent.fate { Some(at.0 as i64) } else { None };
+    let label = short(sent.body()["type"].as_str().unwrap_or_default()).replace(char::is_control, " ");
+    // A message that does not arrive is drawn as a stub, which does not show whom it was for.
+    let label = if arrived.is_some() { label } else { format!("{label} → {}", lanes[to]) };
+    Message { from, to, sent: sent.at.0 as i64, arrived, label }
+}
+
+/// Such as `read → [1,2]`.
+fn operation(call: &Entry, outcome: Option<&Entry>) -> Text {
+    let asked = if call.value.is_null() { String::new() } else { format!(" {}", short(&call.value.to_string())) };
+    let answer = match outcome {
+        Some(Entry { error: Some(failure), .. }) => format!(" → {}", failure.name()),
+        Some(Entry { value, .. }) if *value != call.value => format!(" → {}", short(&value.to_string())),
+        _ => String::new(),
+    };
+    Text::same(format!("{}{asked}{answer}", call.f))
+}

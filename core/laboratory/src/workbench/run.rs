@@ -1,0 +1,65 @@
+//! A finished run, and what its journal tells without a checker.
+
+use super::journal::{Address, Journal};
+use super::{Abort, Script, Test, seconds};
+use std::ops::Range;
+use switchyard_base::clock::Time;
+use switchyard_history::workload::Entry;
+
+/// What happened in a run.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Run {
+    /// Its settings.
+    pub test: Test,
+    /// The calls that were made, each with its worker, and the faults.
+    pub script: Script,
+    /// What the clients saw, and the nemesis did.
+    pub history: Vec<Entry>,
+    /// Why it ended early, if it did.
+    pub abort: Option<Abort>,
+    /// When the initialisation was over, if it ever was.
+    pub began: Option<Time>,
+    /// When the run was over.
+    pub ended: Time,
+    pub(super) journal: Journal,
+    /// For each call of the script, the index of its invocation in the history.
+    pub(super) invocations: Vec<usize>,
+    /// The faults that took effect: each one's place in the script, and when it lasted.
+    pub(super) outages: Vec<(usize, Range<Time>)>,
+}
+
+impl Run {
+    /// Where this run and another of the same script part; none if all their messages are the same.
+    #[must_use]
+    pub fn parts_from(&self, other: &Self) -> Option<String> {
+        let runs = [self, other].map(|run| &run.journal.messages);
+        let sent = |id: usize| runs.map(|run| run.get(id).map(|sent| (sent.at, sent.from, sent.to, &sent.line)));
+        let id = (0..runs[0].len().max(runs[1].len())).find(|id| sent(*id)[0] != sent(*id)[1])?;
+        let [first, second] = [self, other].map(|run| match run.journal.messages.get(id) {
+            Some(sent) => sent.describe(&run.test),
+            None => format!("at {} it is over", seconds(run.ended)),
+        });
+        Some(format!(
+            "2 runs of seed {} part at message {id}: in one, {first}; in the other, {second}",
+            self.script.seed
+        ))
+    }
+
+    /// Every message as a line of text, with its time and its fate.
+    pub fn messages(&self) -> impl Iterator<Item = String> {
+        self.journal.messages.iter().map(|sent| format!("{} ({})", sent.describe(&self.test), sent.fate.describe()))
+    }
+
+    /// The nodes that have sent nothing since they were handed a client's request that timed out, with that request.
+    #[must_use]
+    pub fn silent_nodes(&self) -> Vec<(usize, String)> {
+        let messages = &self.journal.messages;
+        let silent = |node| {
+            let last = messages.iter().rposition(|sent| sent.from == Address::Node(node))?;
+            let asked = messages[last..].iter().find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
+            (asked.at + self.test.patience() <= self.ended).then(|| (node, asked.describe(&self.test)))
+        };
+        (0..self.test.nodes.len()).filter_map(silent).collect()
+    }
+}

@@ -1,0 +1,83 @@
+//! A script: the operations and faults of one run. With the same test and nodes in virtual time, it gives the same run.
+
+use super::generator::{self, Call};
+use super::nemesis::{self, Effect, Fault};
+use super::settings::OPERATIONS_MAX;
+use super::{Test, count};
+use serde::{Deserialize, Serialize};
+
+const VERSION: u32 = 1;
+
+/// What happens in a run, apart from what the nodes do.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Script {
+    version: u32,
+    /// Of latencies, losses, services and the nodes' own random numbers.
+    pub seed: u64,
+    pub(super) faults: Vec<Fault>,
+    /// Invariant: in the order of time.
+    pub(super) calls: Vec<Call>,
+}
+
+impl Script {
+    /// The script of a seed, for a test that has passed [`Test::check`].
+    #[must_use]
+    pub fn draw(test: &Test, seed: u64) -> Self {
+        Self { version: VERSION, seed, faults: nemesis::faults(test, seed), calls: generator::calls(test, seed) }
+    }
+
+    /// Reads what [`Script::to_json`] wrote.
+    ///
+    /// # Errors
+    /// What is wrong with the text, or why it does not fit the test.
+    pub fn parse(text: &str, test: &Test) -> Result<Self, String> {
+        let script: Self =
+            serde_json::from_str(text).map_err(|error| switchyard_base::hint::cut(&error.to_string(), 300))?;
+        let (nodes, end) = (test.nodes.len(), test.time_limit.0);
+        let has_nodes = |fault: &Fault| match &fault.effect {
+            Effect::Cut(links) => links.iter().all(|&(from, to)| from.max(to) < nodes),
+            Effect::Kill(node) | Effect::Pause(node) => *node < nodes,
+            Effect::Loss | Effect::Duplicate => true,
+        };
+        let (faults, calls) = (|| script.faults.iter(), || script.calls.iter());
+        let rules = [
+            (script.version == VERSION, "version 1"),
+            (calls().len() + faults().len() <= 2 * OPERATIONS_MAX, "fewer calls and faults"),
+            (calls().all(|call| call.operation.belongs_to(test.workload)), "operations of this workload"),
+            (faults().all(has_nodes), "only nodes of this test"),
+            (calls().all(|call| call.worker < Some(test.concurrency)), "only workers of this test"),
+            (calls().is_sorted_by_key(|call| call.at), "calls in the order of time"),
+            (calls().all(|call| call.at.0 < end), "calls within the time limit"),
+            (faults().all(|it| it.from <= it.until && it.until.0 <= end), "faults that end within the time limit"),
+        ];
+        match rules.into_iter().find(|(holds, _)| !holds) {
+            Some((_, expected)) => Err(format!("expected {expected}")),
+            None => Ok(script),
+        }
+    }
+
+    /// JSON with a line for each fault and each call.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        fn lines(items: &[impl Serialize]) -> String {
+            let line = |item| format!("\n  {}", serde_json::to_string(item).expect("a script has no map"));
+            items.iter().map(line).collect::<Vec<_>>().join(",")
+        }
+        let (seed, faults, calls) = (self.seed, lines(&self.faults), lines(&self.calls));
+        format!("{{\"version\":{VERSION},\"seed\":{seed},\"faults\":[{faults}\n],\"calls\":[{calls}\n]}}\n")
+    }
+
+    /// Whether anything is to go wrong.
+    #[must_use]
+    pub fn has_faults(&self) -> bool {
+        !self.faults.is_empty()
+    }
+
+    /// Such as "1 fault and 2 operations".
+    #[must_use]
+    pub fn size(&self) -> String {
+        format!("{} and {}", count(self.faults.len(), "fault"), count(self.calls.len(), "operation"))
+    }
+}

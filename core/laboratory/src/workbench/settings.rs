@@ -1,0 +1,179 @@
+//! The settings of a test, with Maelstrom's defaults, and their bounds.
+
+use super::services::SERVICES;
+use super::{Nemesis, Topology};
+use switchyard_base::clock::Duration;
+use switchyard_base::dist::Distribution;
+use switchyard_base::hint::short;
+use switchyard_history::workload::{Options, Workload};
+
+/// The most nodes of a test.
+pub const NODES_MAX: usize = 100;
+const WORKERS_MAX: usize = 10_000;
+/// The most operations that a test may be expected to draw.
+pub(super) const OPERATIONS_MAX: usize = 1_000_000;
+const TIME_MAX: Duration = Duration::from_secs(86_400);
+/// The most faults of one kind that a test may be expected to draw.
+const FAULTS_MAX: u64 = 10_000;
+
+/// All that decides a run, besides the seed and the nodes' program.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Test {
+    /// What the clients ask.
+    pub workload: Workload,
+    /// The names of the nodes.
+    pub nodes: Vec<String>,
+    /// The number of workers. Each has at most 1 operation open, always with the same node.
+    pub concurrency: usize,
+    /// How long operations are issued.
+    pub time_limit: Duration,
+    /// Operations a second, of all workers together.
+    pub rate: f64,
+    /// The mean latency between servers.
+    pub latency: Duration,
+    /// How latencies are spread about it.
+    pub latency_distribution: Latency,
+    /// The kinds of faults.
+    pub nemeses: Vec<Nemesis>,
+    /// The mean length of a fault, and of the time between 2 of a kind.
+    pub nemesis_interval: Duration,
+    /// The share of messages that `loss` and `duplicate` affect while they last.
+    pub nemesis_probability: f64,
+    /// Of `broadcast`.
+    pub topology: Topology,
+    /// How many keys transactions and `kafka` use at a time.
+    pub key_count: usize,
+    /// The most steps of a transaction.
+    pub max_txn_length: usize,
+    /// After so many writes a fresh key takes a key's place.
+    pub max_writes_per_key: u64,
+    /// How long a node may take to answer `init`, or `topology`.
+    pub init_timeout: Duration,
+    /// The isolation levels and the availability that are demanded.
+    pub checks: Options,
+    /// Of a challenge that has them.
+    pub thresholds: Option<Thresholds>,
+}
+
+/// The distribution of latencies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Latency {
+    /// Always the mean.
+    Constant,
+    /// From 0 to below twice the mean.
+    Uniform,
+    /// Without an upper bound.
+    Exponential,
+}
+
+/// What the figures of a broadcast must stay below.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Thresholds {
+    /// Between servers.
+    pub messages_per_operation: u64,
+    /// Of the stable latencies.
+    pub median_ms: u64,
+    /// Likewise.
+    pub maximum_ms: u64,
+}
+
+impl Latency {
+    /// Every distribution by its name.
+    pub const ALL: [(&str, Self); 3] =
+        [("constant", Self::Constant), ("uniform", Self::Uniform), ("exponential", Self::Exponential)];
+
+    pub(super) fn about(self, mean: Duration) -> Distribution {
+        match self {
+            Self::Uniform if !mean.is_zero() => {
+                Distribution::Uniform { low: Duration::ZERO, high: Duration(2 * mean.0 - 1) }
+            }
+            Self::Exponential if !mean.is_zero() => Distribution::Exponential { mean },
+            _ => Distribution::Fixed(mean),
+        }
+    }
+}
+
+impl Test {
+    /// The test that Maelstrom runs without further options.
+    #[must_use]
+    pub fn new(workload: Workload) -> Self {
+        Self {
+            workload,
+            nodes: (1..=5).map(|number| format!("n{number}")).collect(),
+            concurrency: 5,
+            time_limit: Duration::from_secs(60),
+            rate: 5.0,
+            latency: Duration::ZERO,
+            latency_distribution: Latency::Constant,
+            nemeses: Vec::new(),
+            nemesis_interval: Duration::from_secs(10),
+            nemesis_probability: 0.2,
+            topology: Topology::Grid,
+            key_count: 10,
+            max_txn_length: 4,
+            max_writes_per_key: 16,
+            init_timeout: Duration::from_secs(10),
+            checks: Options::default(),
+            thresholds: None,
+        }
+    }
+
+    /// The names that `--node-count` gives.
+    #[must_use]
+    pub fn numbered(count: usize) -> Vec<String> {
+        (0..count).map(|number| format!("n{number}")).collect()
+    }
+
+    /// How long a client waits for an answer.
+    pub(super) fn patience(&self) -> Duration {
+        match self.workload {
+            Workload::LinKv => Duration(10 * self.latency.0).max(Duration::SECOND),
+            _ => Duration::from_secs(5),
+        }
+    }
+
+    /// Whether it can be run.
+    ///
+    /// # Errors
+    /// The first flag whose value is out of bounds, and what was expected.
+    pub fn check(&self) -> Result<(), String> {
+        let expect = |holds: bool, flag: &str, expected: &str| match holds {
+            true => Ok(()),
+            false => Err(format!("--{flag}: expected {expected}")),
+        };
+        let is_share = |share: f64| (0.0..=1.0).contains(&share);
+        expect((1..=NODES_MAX).contains(&self.nodes.len()), "node-count", &format!("1 to {NODES_MAX} nodes"))?;
+        for (place, name) in self.nodes.iter().enumerate() {
+            let expected = "up to 32 letters, digits, - and _, without a c in front, and not the name of a service";
+            expect(is_name(name), "nodes", &format!("{expected}, but found {:?}", short(name)))?;
+            expect(!self.nodes[..place].contains(name), "nodes", &format!("{name} only once"))?;
+        }
+        expect((1..=WORKERS_MAX).contains(&self.concurrency), "concurrency", &format!("1 to {WORKERS_MAX} workers"))?;
+        let has_groups = self.workload != Workload::LinKv || self.concurrency.is_multiple_of(2 * self.nodes.len());
+        expect(has_groups, "concurrency", "a multiple of 2n, since lin-kv has 2 workers for each node and key")?;
+        expect(self.time_limit <= TIME_MAX, "time-limit", "at most a day")?;
+        let is_bounded = self.rate >= 0.0 && self.rate * self.time_limit.as_secs_f64() <= OPERATIONS_MAX as f64;
+        expect(is_bounded, "rate", &format!("0 to {OPERATIONS_MAX} operations within the time limit"))?;
+        expect(self.latency <= TIME_MAX, "latency", "at most a day")?;
+        let shortest = Duration(self.time_limit.0 / FAULTS_MAX).max(Duration::from_millis(1));
+        let is_bounded = self.nemeses.is_empty() || (shortest..=TIME_MAX).contains(&self.nemesis_interval);
+        expect(is_bounded, "nemesis-interval", &format!("{shortest} to a day"))?;
+        expect(is_share(self.nemesis_probability), "nemesis-probability", "0 to 1")?;
+        expect(self.checks.availability.is_none_or(is_share), "availability", "total, or 0 to 1")?;
+        expect((1..=1_000).contains(&self.key_count), "key-count", "1 to 1000")?;
+        expect((1..=100).contains(&self.max_txn_length), "max-txn-length", "1 to 100")?;
+        expect(self.max_writes_per_key > 0, "max-writes-per-key", "at least 1")?;
+        expect((Duration(1)..=TIME_MAX).contains(&self.init_timeout), "hang-timeout", "more than 0, and at most a day")
+    }
+}
+
+/// A name is also that of a file, and stands in messages without escapes. Clients have the names that begin with `c`.
+fn is_name(name: &str) -> bool {
+    (1..=32).contains(&name.len())
+        && name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_".contains(letter))
+        && !name.starts_with('c')
+        && !SERVICES.contains(&name)
+}

@@ -1,0 +1,87 @@
+//! Shrinking a failed run: delta debugging over its faults and its calls.
+//!
+//! A trial starts every node anew, and so costs far more than a step of the laboratory's own systems. The first candidates are
+//! therefore guesses: only the calls that the checker cites, or those up to the last of them.
+
+use super::{Reason, Run, Script, Verdict};
+use crate::shrink::shrink as delta_debug;
+use switchyard_history::Holds;
+use switchyard_history::workload::{Rules, operations};
+
+/// The most trials, and the most messages in all of them; then the smallest run so far is the result.
+const TRIALS_MAX: usize = 60;
+const MESSAGES_MAX: usize = 500_000;
+
+/// Runs a script on fresh nodes.
+pub type Trial<'t> = &'t mut dyn FnMut(&Script) -> Run;
+
+/// The smallest run found that is invalid under `rules` for the same kind of reason as `run`. It is `run` itself if that is valid.
+pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: Trial) -> (Run, Verdict) {
+    let Some(reason) = verdict.reason(rules).cloned() else { return (run, verdict) };
+    let mut shrinker = Shrinker { run, verdict, reason, rules, trial, trials: 0, messages: 0 };
+    shrinker.guess_calls();
+    shrinker.remove(|script| &mut script.faults);
+    shrinker.remove(|script| &mut script.calls);
+    shrinker.remove(|script| &mut script.faults);
+    (shrinker.run, shrinker.verdict)
+}
+
+struct Shrinker<'t> {
+    run: Run,
+    verdict: Verdict,
+    reason: Reason,
+    rules: Rules,
+    trial: Trial<'t>,
+    trials: usize,
+    messages: usize,
+}
+
+impl Shrinker<'_> {
+    fn guess_calls(&mut self) {
+        let cited = &self.reason.entries;
+        let is_cited = |(call, outcome): &(usize, Option<usize>)| {
+            cited.contains(call) || outcome.is_some_and(|outcome| cited.contains(&outcome))
+        };
+        let cited: Vec<_> = operations(&self.run.history).into_iter().filter(is_cited).map(|(call, _)| call).collect();
+        let with = |is_kept: &dyn Fn(&usize) -> bool| {
+            let (mut script, mut invocations) = (self.run.script.clone(), self.run.invocations.iter());
+            script.calls.retain(|_| invocations.next().is_some_and(is_kept));
+            script
+        };
+        let guesses = [with(&|call| cited.contains(call)), with(&|call| Some(call) <= cited.last())];
+        let count = self.run.script.calls.len();
+        let _ = guesses.iter().any(|guess| guess.calls.len() < count && self.attempt(guess));
+    }
+
+    fn remove<T: Clone>(&mut self, list: fn(&mut Script) -> &mut Vec<T>) {
+        let mut candidate = self.run.script.clone();
+        let (whole, mut tried) = (list(&mut candidate).clone(), Vec::new());
+        delta_debug((0..whole.len()).collect(), &mut |kept: &[usize]| {
+            if self.is_spent() || tried.iter().any(|known| known == kept) {
+                return false;
+            }
+            tried.push(kept.to_vec());
+            *list(&mut candidate) = kept.iter().map(|place| whole[*place].clone()).collect();
+            self.attempt(&candidate)
+        });
+    }
+
+    fn is_spent(&self) -> bool {
+        self.trials >= TRIALS_MAX || self.messages >= MESSAGES_MAX
+    }
+
+    /// Takes the candidate if it fails for the same kind of reason.
+    fn attempt(&mut self, candidate: &Script) -> bool {
+        let run = (self.trial)(candidate);
+        (self.trials, self.messages) = (self.trials + 1, self.messages + run.journal.messages.len());
+        if run.abort.is_some() {
+            return false;
+        }
+        let verdict = run.judge();
+        let is_same = verdict.reason(self.rules).is_some_and(|it| it.holds == Holds::No && it.name == self.reason.name);
+        if is_same {
+            (self.run, self.verdict) = (run, verdict);
+        }
+        is_same
+    }
+}

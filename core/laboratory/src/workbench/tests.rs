@@ -1,0 +1,111 @@
+//! The host with nodes that need no process: a broadcast by flooding, without retries.
+
+use super::journal::Fate;
+use super::{Abort, Challenge, Input, Nemesis, Nodes, Output, Run, Script, Test, Topology, shrink};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_history::workload::{Process, Rules};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+#[derive(Default)]
+struct Flood {
+    /// For each node its neighbours, and the values that it has seen.
+    nodes: BTreeMap<usize, (Vec<Value>, BTreeSet<u64>)>,
+    outputs: VecDeque<(Time, usize, Output)>,
+}
+
+impl Nodes for Flood {
+    fn tell(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
+        if input == Input::Kill {
+            self.nodes.remove(&node);
+        }
+        let Input::Line(line) = input else { return Ok(()) };
+        let message: Value = serde_json::from_str(line).unwrap();
+        let (src, name, body) = (&message["src"], message["dest"].as_str().unwrap(), &message["body"]);
+        let ((neighbours, seen), kind) = (self.nodes.entry(node).or_default(), body["type"].as_str().unwrap());
+        let mut send = |dest: &Value, body: Value| {
+            self.outputs.push_back((
+                now,
+                node,
+                Output::Line(json!({"src": name, "dest": dest, "body": body}).to_string()),
+            ));
+        };
+        neighbours.extend(body["topology"][name].as_array().into_iter().flatten().cloned());
+        if let Some(value) = body["message"].as_u64().filter(|value| seen.insert(*value)) {
+            neighbours
+                .iter()
+                .filter(|it| *it != src)
+                .for_each(|it| send(it, json!({"type": "gossip", "message": value})));
+        }
+        match kind {
+            "gossip" => {}
+            "read" => send(src, json!({"type": "read_ok", "in_reply_to": body["msg_id"], "messages": seen})),
+            _ => send(src, json!({"type": format!("{kind}_ok"), "in_reply_to": body["msg_id"]})),
+        }
+        Ok(())
+    }
+
+    fn listen(&mut self, _: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
+        Ok(self.outputs.pop_front())
+    }
+}
+
+fn challenge(name: &str) -> Test {
+    Challenge::named(name).unwrap().tests().remove(0)
+}
+
+fn run(test: &Test) -> Run {
+    test.run(&Script::draw(test, 0), &mut Flood::default())
+}
+
+/// A value crosses each link in both directions, but for the 24 by which a node first hears of it.
+#[test]
+fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
+    for (topology, links, diameter) in [(Topology::Line, 24, 24), (Topology::Grid, 40, 8), (Topology::Tree(4), 24, 5)] {
+        let run = run(&Test { topology, time_limit: Duration::from_secs(4), ..challenge("3d") });
+        let values = run.history.iter().filter(|entry| entry.f == "broadcast").count() / 2;
+        assert_eq!(run.journal.between_servers(), values * (2 * links - 24));
+        let report = switchyard_history::workload::check(run.test.workload, &run.history, &run.test.checks);
+        assert_eq!(report.stable_latencies.unwrap().max.div_ceil(100), diameter, "{topology:?}");
+        let missed = run.judge().sentence(Rules::Maelstrom).contains("is not below 600 ms");
+        assert_eq!(missed, diameter > 6);
+    }
+}
+
+#[test]
+fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
+    for (nemesis, words) in [
+        (Nemesis::Partition, "cut at"),
+        (Nemesis::OneWay, "cut at"),
+        (Nemesis::Loss, "lost at"),
+        (Nemesis::Kill, "was killed at"),
+    ] {
+        let test = Test { nemeses: vec![nemesis], nemesis_interval: Duration::from_secs(2), ..challenge("3b") };
+        let (large, mut trial) = (run(&test), |script: &Script| test.run(script, &mut Flood::default()));
+        let (small, verdict) = shrink(large.clone(), large.judge(), Rules::Strict, &mut trial);
+        assert!(verdict.sentence(Rules::Strict).contains(words), "{nemesis:?}: {:?}", verdict.strict);
+        assert_eq!(small.script.size(), "1 fault and 1 operation");
+        assert_eq!(trial(&Script::parse(&large.script.to_json(), &test).unwrap()).history, large.history);
+    }
+}
+
+#[test]
+fn pauses_delay_messages_and_duplicates_repeat_them_but_neither_loses_any() {
+    let nemeses = vec![Nemesis::Pause, Nemesis::Duplicate];
+    let run = run(&Test { nemeses, nemesis_interval: Duration::from_secs(2), ..challenge("3b") });
+    assert_eq!(run.judge().strict, None);
+    assert!(!run.journal.duplicates.is_empty());
+    assert!(
+        run.journal.messages.iter().any(|it| matches!(it.fate, Fate::Arrived(at) if at > it.at + Duration::SECOND))
+    );
+}
+
+#[test]
+fn a_cut_that_reaches_the_time_limit_heals_10_s_before_the_final_reads() {
+    let run = run(&Test { nemesis_interval: Duration::from_secs(10_000), ..challenge("3c") });
+    let events = run.history.iter().filter(|entry| entry.process == Process::Nemesis || entry.is_final);
+    let events: Vec<_> = events.take(3).map(|entry| (entry.f, entry.time / 1_000_000_000)).collect();
+    assert_eq!(events, [("start-partition", 0), ("stop-partition", 20), ("read", 30)]);
+}

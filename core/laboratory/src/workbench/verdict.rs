@@ -1,0 +1,163 @@
+//! The verdict on a run: what the checkers found, the thresholds of a challenge, and the reason from the journal.
+
+use super::carriers::Loss;
+use super::clients::is_exception;
+use super::{Run, Thresholds, count};
+use std::collections::BTreeMap;
+use switchyard_base::clock::Time;
+use switchyard_history::Holds;
+use switchyard_history::workload::{Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check};
+
+/// Both verdicts on a run, and its figures.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// Why it is not valid by Maelstrom's rules, or misses a threshold.
+    pub lenient: Option<Reason>,
+    /// The same by the strict rules. Invariant: some, if `lenient` is.
+    pub strict: Option<Reason>,
+    /// What was checked.
+    pub summary: String,
+    /// Sentences with the counts of operations and messages, the latencies, and malformed answers.
+    pub facts: Vec<String>,
+    /// The map of `results.edn`.
+    pub results: Edn,
+}
+
+/// Why a run is not valid.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Reason {
+    /// Its kind, such as `lost`.
+    pub name: String,
+    /// Invariant: no or unknown.
+    pub holds: Holds,
+    /// Without a full stop.
+    pub sentence: String,
+    /// The indexes of the entries that show it.
+    pub(super) entries: Vec<usize>,
+    /// When the last of them was made.
+    pub(super) at: Time,
+    pub(super) loss: Option<Loss>,
+}
+
+impl Verdict {
+    /// Why the run is not valid under `rules`; none if it is.
+    #[must_use]
+    pub fn reason(&self, rules: Rules) -> Option<&Reason> {
+        if rules == Rules::Strict { self.strict.as_ref() } else { self.lenient.as_ref() }
+    }
+
+    /// The verdict under `rules`, with its reason.
+    #[must_use]
+    pub fn sentence(&self, rules: Rules) -> String {
+        match self.reason(rules) {
+            None => format!("Valid: {}.", self.summary),
+            Some(Reason { holds: Holds::Unknown, sentence, .. }) => format!("Unknown: {sentence}."),
+            Some(Reason { sentence, .. }) => format!("Invalid: {sentence}."),
+        }
+    }
+}
+
+impl Run {
+    /// Checks the history of a run that was not aborted.
+    #[must_use]
+    pub fn judge(&self) -> Verdict {
+        let mut report = check(self.test.workload, &self.history, &self.test.checks);
+        let operations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke).count();
+        let messages_per_operation = self.journal.between_servers() as f64 / operations.max(1) as f64;
+        let missed = self.test.thresholds.and_then(|it| it.missed(messages_per_operation, report.stable_latencies));
+        let mut parts = vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
+        parts.extend(self.test.thresholds.map(|it| ("thresholds", it.part(missed.as_deref()))));
+        if missed.is_some() {
+            (report.verdict, report.strict) = (Holds::No, Holds::No);
+        }
+        let missed = missed.map(|sentence| {
+            let (name, entries) = ("threshold".to_owned(), Vec::new());
+            Reason { name, holds: Holds::No, sentence, entries, at: self.ended, loss: None }
+        });
+        let [lenient, strict] = [Rules::Maelstrom, Rules::Strict].map(|rules| {
+            let found = report.reason(rules).map(|finding| self.explain(finding));
+            found.clone().filter(|found| found.holds == Holds::No).or(missed.clone()).or(found)
+        });
+        let (facts, results) = (self.facts(&report, operations, messages_per_operation), report.results(parts));
+        Verdict { lenient, strict, summary: report.summary, facts, results }
+    }
+
+    fn explain(&self, finding: &Finding) -> Reason {
+        let Finding { name, holds, sentence, mut entries, missing, .. } = finding.clone();
+        let last = entries.iter().filter_map(|index| self.history.get(*index)).map(|entry| entry.time / 1_000).max();
+        entries.extend(missing.as_ref().map(|missing| missing.invoked));
+        let loss = missing.and_then(|missing| self.loss(&missing));
+        let sentence = loss.as_ref().map_or(sentence, |loss| loss.sentence.clone());
+        Reason { name, holds, sentence, entries, at: last.map_or(self.ended, Time), loss }
+    }
+
+    fn facts(&self, report: &Report, operations: usize, ratio: f64) -> Vec<String> {
+        let [ok, failed, open] =
+            [Kind::Ok, Kind::Fail, Kind::Info].map(|kind| self.outcomes().filter(|it| it.kind == kind).count());
+        let (operations, messages) = (count(operations, "operation"), count(self.journal.between_servers(), "message"));
+        let mut facts = vec![
+            format!("{operations}: {ok} ok, {failed} failed, {open} unknown."),
+            format!("{messages} between servers, {ratio:.2} per operation."),
+        ];
+        facts.extend(report.stable_latencies.map(|Latencies { median, p95, max, .. }| {
+            format!("Stable latency: median {median} ms, 95th percentile {p95} ms, maximum {max} ms.")
+        }));
+        facts.extend(self.malformed().next().map(|(entry, why)| {
+            format!("{}, the first from {}: {why}.", count(self.malformed().count(), "malformed answer"), entry.node)
+        }));
+        facts
+    }
+
+    /// The nemesis has no node.
+    fn outcomes(&self) -> impl Iterator<Item = &Entry> {
+        self.history.iter().filter(|entry| entry.kind != Kind::Invoke && !entry.node.is_empty())
+    }
+
+    fn malformed(&self) -> impl Iterator<Item = (&Entry, &str)> {
+        self.outcomes().filter_map(|entry| match &entry.error {
+            Some(Failure::Malformed(why)) => Some((entry, why.as_str())),
+            _ => None,
+        })
+    }
+
+    fn exceptions(&self) -> Edn {
+        let mut classes = BTreeMap::new();
+        for entry in self.outcomes() {
+            if let Some(failure) = entry.error.as_ref().filter(|it| is_exception(it, self.test.workload)) {
+                classes.entry(failure.name()).or_insert((0, entry, failure)).0 += 1;
+            }
+        }
+        let classes = classes.into_iter().map(|(class, (count, entry, failure))| {
+            let example = Edn::map([("node", entry.node.as_str().into()), ("error", failure.to_edn())]);
+            Edn::map([("class", Edn::keyword(class)), ("count", count.into()), ("example", example)])
+        });
+        let unhandled = (classes.len() > 0).then(|| ("exceptions", Edn::list(classes)));
+        Edn::map([("valid?", true.into())].into_iter().chain(unhandled))
+    }
+}
+
+impl Thresholds {
+    /// The figures that are not below their thresholds, as a sentence.
+    fn missed(self, ratio: f64, latencies: Option<Latencies>) -> Option<String> {
+        let Self { messages_per_operation: most, median_ms, maximum_ms } = self;
+        let (median, max) = latencies.map_or((0, 0), |latencies| (latencies.median, latencies.max));
+        let clauses = [
+            (ratio >= most as f64).then(|| format!("{ratio:.2} messages per operation are not below {most}")),
+            (median >= median_ms).then(|| format!("the median latency of {median} ms is not below {median_ms} ms")),
+            (max >= maximum_ms).then(|| format!("the maximum latency of {max} ms is not below {maximum_ms} ms")),
+        ];
+        Some(clauses.into_iter().flatten().collect::<Vec<_>>().join("; ")).filter(|sentence| !sentence.is_empty())
+    }
+
+    fn part(self, missed: Option<&str>) -> Edn {
+        let fields = [
+            ("valid?", missed.is_none().into()),
+            ("msgs-per-op", self.messages_per_operation.into()),
+            ("median-latency", self.median_ms.into()),
+            ("maximum-latency", self.maximum_ms.into()),
+        ];
+        Edn::map(fields.into_iter().chain(missed.map(|sentence| ("explanation", sentence.into()))))
+    }
+}

@@ -1,0 +1,120 @@
+//! Checks of batch jobs and their queues.
+
+use super::parts::{Regions, Room, check_traits, named, positive, range};
+use super::{Checked, Problem};
+use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
+use switchyard_base::clock::LONGEST;
+use switchyard_base::hint::hint;
+
+const JOBS: f64 = 2_000.0;
+const STAGES: f64 = 32.0;
+const QUEUES: f64 = 200.0;
+/// The most tasks of all jobs together.
+const TASKS: f64 = 1_000_000.0;
+
+pub(super) fn check(scenario: &Scenario, batch: &Batch, room: &Room, regions: &Regions) -> Checked {
+    if scenario.policies.binding != Binding::Late {
+        return Err(Problem::new("policies.binding", "jobs wait until nodes have room: say binding: late"));
+    }
+    if batch.speculate && scenario.until.is_none() {
+        return Err(Problem::new("until", "speculation runs while a job is open: set until to end the run"));
+    }
+    check_rules(batch).and_then(|()| check_jobs(scenario, batch, room, regions)).map_err(|it| it.within("batch"))
+}
+
+fn check_rules(batch: &Batch) -> Checked {
+    range("queues", batch.queues.len() as f64, 0.0, QUEUES)?;
+    for (place, queue) in batch.queues.iter().enumerate() {
+        let check = || {
+            named("name", Some(&queue.name))?;
+            if batch.queue(Some(&queue.name)) != Some(place) {
+                return Err(Problem::new("name", "another queue has this name"));
+            }
+            if queue.parent.is_some() && batch.queue(queue.parent.as_deref()).is_none_or(|parent| parent >= place) {
+                return Err(Problem::new("parent", "expected a queue listed before this one"));
+            }
+            range("weight", queue.weight.into(), 1.0, 1e6).and(range("max", queue.max, 0.0, 1.0))
+        };
+        check().map_err(|problem| problem.within(place).within("queues"))?;
+    }
+    range("late.every", batch.late.every.as_secs_f64(), 0.1, 1e6)?;
+    range("late.slow", batch.late.slow, 0.0, 1.0)?;
+    range("late.copies", batch.late.copies, 0.0, 1.0)?;
+    range("locality_wait", batch.locality_wait.as_secs_f64(), 0.0, 1e6)?;
+    let Some(stragglers) = batch.stragglers else { return Ok(()) };
+    range("stragglers.share", stragglers.share, 0.0, 1.0)?;
+    range("stragglers.slowdown", stragglers.slowdown, 1.0, 1_000.0)
+}
+
+fn check_jobs(scenario: &Scenario, batch: &Batch, room: &Room, regions: &Regions) -> Checked {
+    range("jobs", batch.jobs.len() as f64, 1.0, JOBS)?;
+    let mut tasks = 0.0;
+    for (place, job) in batch.jobs.iter().enumerate() {
+        let within = |problem: Problem| problem.within(place).within("jobs");
+        check_job(batch, job, &batch.jobs[..place]).map_err(within)?;
+        for (place, stage) in job.stages.iter().enumerate() {
+            let traits = job.traits_of(stage);
+            range("tasks", stage.tasks.into(), 1.0, TASKS - tasks)
+                .and_then(|()| check_traits(&traits, regions))
+                .and_then(|()| room.check(&traits))
+                .and_then(|()| check_stage(scenario, stage))
+                .map_err(|problem| within(problem.within(place).within("stages")))?;
+            tasks += f64::from(stage.tasks);
+        }
+    }
+    Ok(())
+}
+
+fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> Checked {
+    named("name", Some(&job.name))?;
+    if before.iter().any(|other| other.name == job.name) {
+        return Err(Problem::new("name", "another job has this name"));
+    }
+    if job.arrival.0 > LONGEST {
+        return Err(Problem::new("arrival", "a time beyond 285 years"));
+    }
+    range("priority", job.priority.into(), -1e6, 1e6)?;
+    range("stages", job.stages.len() as f64, 1.0, STAGES)?;
+    let Some(name) = job.queue.as_deref() else {
+        return match batch.queues.is_empty() {
+            true => Ok(()),
+            false => Err(Problem::new("", "where there are queues, every job names its queue")),
+        };
+    };
+    if batch.queue(Some(name)).is_none() {
+        let known: Vec<_> = batch.queues.iter().map(|queue| queue.name.as_str()).collect();
+        return Err(Problem::new("queue", format!("there is no queue {name:?}{}", hint(name, &known))));
+    }
+    match batch.queues.iter().any(|queue| queue.parent == job.queue) {
+        true => Err(Problem::new("queue", "this queue has child queues: name one of them")),
+        false => Ok(()),
+    }
+}
+
+fn check_stage(scenario: &Scenario, stage: &BatchStage) -> Checked {
+    named("name", stage.name.as_deref())?;
+    super::parts::check_distribution("service", &stage.service)?;
+    range("cpu", stage.cpu, 0.001, f64::MAX)?;
+    range("gang", stage.gang.into(), 1.0, stage.tasks.into())?;
+    range("skew", stage.skew, 0.0, 10.0)?;
+    range("output", stage.output, 0.0, 1e9)?;
+    if let Some(input) = stage.input {
+        range("input.size", input.size, 0.0, 1e9)?;
+        range("input.replicas", input.replicas.into(), 1.0, 10.0)?;
+    }
+    if let Some(checkpoint) = stage.checkpoint {
+        positive("checkpoint.every", checkpoint.every)?;
+        range("checkpoint.cost", checkpoint.cost.as_secs_f64(), 0.0, checkpoint.every.as_secs_f64())?;
+    }
+    // A hair above the quotient, so that 0.3 holds three of 0.1.
+    let fit = |has: f64, needs: f64| if needs > 0.0 { (has / needs + 1e-9).floor() } else { TASKS };
+    let on_nodes = scenario
+        .nodes
+        .iter()
+        .map(|node| f64::from(node.count) * fit(node.cpu, stage.cpu).min(fit(node.memory, stage.memory)));
+    let (most, may_grow) = (on_nodes.sum::<f64>(), !(scenario.script.is_empty() && scenario.pools().is_empty()));
+    match f64::from(stage.gang) > most && !may_grow {
+        true => Err(Problem::new("gang", format!("all nodes together hold {most} of these tasks"))),
+        false => Ok(()),
+    }
+}

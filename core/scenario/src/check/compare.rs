@@ -1,0 +1,53 @@
+//! Checks of the protocols that a scenario compares, and of what it asks of its own.
+
+use super::{Checked, Problem, parts};
+use crate::input::NO_CORRUPTION;
+use crate::{Compare, Scenario};
+use switchyard_consensus::ControlPolicy;
+
+/// The most protocols beside the scenario's own. A race has at most six lanes.
+const OTHERS: usize = 5;
+
+pub(super) fn check(scenario: &Scenario) -> Checked {
+    let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
+    if scenario.disks.is_some() && abilities.is_none() {
+        return Err(Problem::new(
+            "disks",
+            "there are no control nodes: the scenario has no control plane such as control: raft",
+        ));
+    }
+    if let Some(abilities) = abilities {
+        if !abilities.corruption && scenario.faults.as_ref().is_some_and(|faults| faults.random.corrupt_disk > 0.0) {
+            return Err(Problem::new("faults.random.corrupt_disk", NO_CORRUPTION));
+        }
+        if !scenario.logs.is_empty() && !abilities.logs {
+            return Err(Problem::new("logs", "unsupported: this protocol starts with empty logs"));
+        }
+        for (place, step) in scenario.script.iter().enumerate() {
+            step.input.is_supported(abilities).map_err(|why| Problem::new("", why).within(place).within("script"))?;
+        }
+    }
+    scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, abilities.is_some()))
+}
+
+fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> Checked {
+    if !is_replicated || compare.with.iter().any(|other| other.abilities().is_none()) {
+        return Err(Problem::new("compare", "expected a replicated control plane in every lane"));
+    }
+    if compare.with.len() > OTHERS {
+        let len = compare.with.len();
+        return Err(Problem::new("compare.with", format!("{len} entries: expected at most {OTHERS}")));
+    }
+    if !compare.probe.is_zero() {
+        parts::range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
+    }
+    parts::range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
+    for (place, other) in scenario.compared().iter().skip(1).enumerate() {
+        let fault = |(param, why)| Problem::new(param, why).within(other.key()).within(place).within("compare.with");
+        other.build().check().map_err(fault)?;
+        // A lane may lack a node that the script names, or an ability that it needs.
+        let lane = Scenario { control: Some(other.clone()), compare: Some(Compare::default()), ..scenario.clone() };
+        lane.check()?;
+    }
+    Ok(())
+}

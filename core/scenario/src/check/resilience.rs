@@ -1,0 +1,159 @@
+//! Checks of clients, chains, errors, detectors, alarms and redundancy.
+
+use super::parts::{named, positive, range};
+use super::{Checked, Problem};
+use crate::{AlarmMetric, AlarmRule, Binding, Client, Errors, Input, Redundancy, Scenario, Source};
+use switchyard_base::clock::Duration;
+use switchyard_policies::detect::{Method, PEERS_MAX};
+
+/// The most clients of all sources together.
+const CLIENTS: f64 = 100_000.0;
+/// The most layers of a chain.
+const LAYERS: usize = 32;
+/// The most units of a redundant service.
+const UNITS: f64 = 1_000.0;
+const ENDLESS: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
+const DEPENDENT: &str = "clients cannot repeat tasks that wait for each other";
+
+/// What decides whether a run takes an input about resilience.
+#[doc(hidden)]
+pub struct Setting<'a> {
+    pub ends: bool,
+    pub has_graph: bool,
+    pub is_redundant: bool,
+    pub workers: usize,
+    pub is_worker: &'a dyn Fn(&str) -> bool,
+}
+
+impl Setting<'_> {
+    /// The path of a problem is that within the input.
+    pub fn takes(&self, input: &Input) -> Checked {
+        match input {
+            _ if self.has_graph && input.needs_clients() => Err(Problem::new("", DEPENDENT)),
+            Input::SetDetect(_) | Input::SetHeal(_) if !self.ends => Err(Problem::new("", ENDLESS)),
+            Input::SetDetect(policy)
+                if self.workers > PEERS_MAX && matches!(policy.build().method, Method::Peers(_)) =>
+            {
+                Err(Problem::new("", format!("more than {PEERS_MAX} nodes")))
+            }
+            Input::SetStandby(_) if !self.is_redundant => {
+                Err(Problem::new("", "there are no spares without redundancy"))
+            }
+            Input::SetClient(Client { timeout, deadline, .. }) => {
+                optional("timeout", *timeout).and(optional("deadline", *deadline))
+            }
+            Input::SetErrors(Errors { rate, nodes, .. }) => {
+                let one = |(name, rate): (&String, &f64)| self.worker(name, name).and(range(name, *rate, 0.0, 1.0));
+                range("rate", *rate, 0.0, 1.0)
+                    .and(nodes.iter().try_for_each(one).map_err(|problem| problem.within("nodes")))
+            }
+            Input::Stall(spell) | Input::Warn(spell) => {
+                self.worker("node", &spell.node).and(positive("for", spell.length))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn worker(&self, path: &str, name: &str) -> Checked {
+        if (self.is_worker)(name) { Ok(()) } else { Err(Problem::new(path, format!("there is no node {name:?}"))) }
+    }
+}
+
+impl Scenario {
+    pub(super) fn setting<'a>(&self, workers: usize, is_worker: &'a dyn Fn(&str) -> bool) -> Setting<'a> {
+        let has_graph = self.workload.iter().flat_map(|source| &source.tasks).any(|task| !task.after.is_empty());
+        Setting { ends: self.until.is_some(), has_graph, is_redundant: self.redundancy.is_some(), workers, is_worker }
+    }
+}
+
+pub(super) fn check(scenario: &Scenario, workers: &[String]) -> Checked {
+    let is_worker = |name: &str| workers.iter().any(|worker| worker == name);
+    let (setting, policies) = (scenario.setting(workers.len(), &is_worker), &scenario.policies);
+    if scenario.is_supervised() && !setting.ends {
+        return Err(Problem::new("until", ENDLESS));
+    }
+    if scenario.has_clients() && setting.has_graph {
+        return Err(Problem::new("workload", DEPENDENT));
+    }
+    for (path, input) in [
+        ("policies.client", policies.client.map(Input::SetClient)),
+        ("policies.detect", policies.detector.clone().map(Input::SetDetect)),
+        ("policies.standby", policies.standby.clone().map(Input::SetStandby)),
+        ("errors", scenario.errors.clone().map(Input::SetErrors)),
+    ] {
+        input.map_or(Ok(()), |input| setting.takes(&input)).map_err(|problem| problem.within(path))?;
+    }
+    let mut room = CLIENTS;
+    for (place, source) in scenario.workload.iter().enumerate() {
+        let clients = f64::from(source.clients.unwrap_or(1));
+        let checked =
+            range("clients", clients, 1.0, room.max(1.0)).and_then(|()| check_source(scenario, source, &setting));
+        checked.map_err(|problem| problem.within(place).within("workload"))?;
+        room -= clients;
+    }
+    for (place, alarm) in scenario.alarms.iter().enumerate() {
+        check_alarm(alarm).map_err(|problem| problem.within(place).within("alarms"))?;
+    }
+    scenario
+        .redundancy
+        .map_or(Ok(()), |it| check_redundancy(&it, workers.len()))
+        .map_err(|problem| problem.within("redundancy"))
+}
+
+fn check_source(scenario: &Scenario, source: &Source, setting: &Setting) -> Checked {
+    optional("timeout", source.timeout)?;
+    range("poison", source.poison, 0.0, 1.0)?;
+    source.nodes.iter().try_for_each(|name| setting.worker("nodes", name))?;
+    if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
+        return Err(Problem::new("nodes", "a source has workers of its own only with binding: early"));
+    }
+    if let Some(think) = &source.think {
+        super::parts::check_distribution("think", think)?;
+        if source.arrivals.is_some() || !source.tasks.is_empty() {
+            return Err(Problem::new(
+                "think",
+                "clients that think make their own arrivals: leave arrivals and tasks out",
+            ));
+        }
+    }
+    let next = |source: &&Source| scenario.callee(source).map(|place| &scenario.workload[place]);
+    match (&source.calls, next(&source)) {
+        (Some(class), None) => Err(Problem::new("calls", format!("there is no class {class:?}"))),
+        (_, Some(callee)) if callee.service.is_none() => {
+            Err(Problem::new("calls", "a class that is called needs a service"))
+        }
+        _ if std::iter::successors(Some(source), next).nth(LAYERS).is_some() => {
+            Err(Problem::new("calls", format!("a chain has at most {LAYERS} layers, and no cycle")))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn check_alarm(alarm: &AlarmRule) -> Checked {
+    named("name", Some(&alarm.name))?;
+    range("over", alarm.over.as_secs_f64(), 0.06, 1e9)?;
+    match (alarm.above, alarm.below) {
+        (Some(above), None) => range("above", above, 0.0, 1e12),
+        (None, Some(below)) => range("below", below, 0.0, 1e12),
+        _ => Err(Problem::new("", "expected either above or below")),
+    }?;
+    match alarm.objective.is_some() == (alarm.metric == AlarmMetric::BurnRate) {
+        true => range("objective", alarm.objective.unwrap_or(0.0), 0.0, 0.999_999_999),
+        false => Err(Problem::new("objective", "burn_rate needs an objective, and no other metric takes one")),
+    }
+}
+
+fn check_redundancy(redundancy: &Redundancy, workers: usize) -> Checked {
+    if workers as f64 > UNITS {
+        return Err(Problem::new("", format!("more than {UNITS} nodes")));
+    }
+    range("needed", redundancy.needed.into(), 1.0, workers as f64)?;
+    range("crews", redundancy.crews.into(), 1.0, UNITS)?;
+    range("common_cause", redundancy.common_cause, 0.0, 1.0)?;
+    positive("mttf", redundancy.mttf).and(positive("repair", redundancy.repair))?;
+    optional("zone_mttf", redundancy.zone_mttf).and(optional("region_mttf", redundancy.region_mttf))
+}
+
+fn optional(path: &str, length: Option<Duration>) -> Checked {
+    length.map_or(Ok(()), |length| positive(path, length))
+}

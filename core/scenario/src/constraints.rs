@@ -1,0 +1,123 @@
+//! A service's placement rules in the kube-scheduler's types.
+
+use crate::{Expression, NodeAffinityPolicy, NodeTaintsPolicy, ServiceSpec, TaintEffect, Unsatisfied};
+use switchyard_algorithms::kube::{
+    Effect, Invalid, NodeAffinity, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector,
+    SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
+};
+
+/// A template with nothing but the rules. A spread that names no labels counts the pods that `own` selects.
+///
+/// # Errors
+/// When a key is empty, or the values are not what their operator wants.
+pub fn constraints(spec: &ServiceSpec, own: &Selector) -> Result<PodTemplate, Invalid> {
+    let affinity = &spec.affinity;
+    let required = affinity.node.required.iter().map(|all| node_term(all));
+    let required: Vec<NodeTerm> = required.collect::<Result<_, _>>()?;
+    let preferred = affinity
+        .node
+        .preferred
+        .iter()
+        .map(|it| Ok(Weighted { weight: it.weight.into(), term: node_term(&it.labels)? }));
+    let terms = |of: &crate::PodAffinity| of.required.iter().map(pod_term).collect::<Result<_, _>>();
+    let preferences = |of: &crate::PodAffinity| of.preferred.iter().map(preference).collect::<Result<_, _>>();
+    Ok(PodTemplate {
+        node_selector: spec.node_selector.clone(),
+        node_affinity: NodeAffinity {
+            required: (!required.is_empty()).then_some(required),
+            preferred: preferred.collect::<Result<_, Invalid>>()?,
+        },
+        tolerations: spec.tolerations.iter().map(toleration).collect(),
+        affinity: terms(&affinity.pod)?,
+        anti_affinity: terms(&affinity.anti)?,
+        preferred_affinity: preferences(&affinity.pod)?,
+        preferred_anti_affinity: preferences(&affinity.anti)?,
+        spread: spec.spread.iter().map(|it| spread(it, own)).collect::<Result<_, _>>()?,
+        ..PodTemplate::default()
+    })
+}
+
+#[must_use]
+pub fn taint(taint: &crate::Taint) -> Taint {
+    Taint { key: taint.key.clone(), value: taint.value.clone(), effect: effect(taint.effect) }
+}
+
+fn effect(effect: TaintEffect) -> Effect {
+    match effect {
+        TaintEffect::NoSchedule => Effect::NoSchedule,
+        TaintEffect::PreferNoSchedule => Effect::PreferNoSchedule,
+        TaintEffect::NoExecute => Effect::NoExecute,
+    }
+}
+
+fn toleration(toleration: &crate::Toleration) -> Toleration {
+    Toleration {
+        key: toleration.key.clone(),
+        operator: match toleration.operator {
+            crate::TolerationOperator::Equal => TolerationOperator::Equal,
+            crate::TolerationOperator::Exists => TolerationOperator::Exists,
+        },
+        value: toleration.value.clone(),
+        effect: toleration.effect.map(effect),
+    }
+}
+
+fn requirement(one: &Expression) -> Result<Requirement, Invalid> {
+    let operator = match one.operator {
+        crate::Operator::In => Operator::In,
+        crate::Operator::NotIn => Operator::NotIn,
+        crate::Operator::Exists => Operator::Exists,
+        crate::Operator::DoesNotExist => Operator::DoesNotExist,
+        crate::Operator::Gt => Operator::Gt,
+        crate::Operator::Lt => Operator::Lt,
+    };
+    Requirement::new(one.key.clone(), operator, one.values.clone())
+}
+
+fn selector(all: &[Expression]) -> Result<Selector, Invalid> {
+    all.iter().map(requirement).collect()
+}
+
+fn node_term(all: &[Expression]) -> Result<NodeTerm, Invalid> {
+    Ok(NodeTerm { labels: selector(all)?, fields: Selector::default() })
+}
+
+fn pod_term(term: &crate::PodTerm) -> Result<PodTerm, Invalid> {
+    Ok(PodTerm {
+        selector: Some(selector(&term.labels)?),
+        topology_key: term.topology.clone(),
+        match_label_keys: term.match_label_keys.clone(),
+        mismatch_label_keys: term.mismatch_label_keys.clone(),
+        ..PodTerm::default()
+    })
+}
+
+fn preference(preference: &crate::PodPreference) -> Result<Weighted<PodTerm>, Invalid> {
+    let crate::PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys } = preference.clone();
+    let term = pod_term(&crate::PodTerm { labels, topology, match_label_keys, mismatch_label_keys })?;
+    Ok(Weighted { weight: weight.into(), term })
+}
+
+fn spread(spread: &crate::Spread, own: &Selector) -> Result<SpreadConstraint, Invalid> {
+    let selector = spread.labels.as_deref().map_or_else(|| Ok(own.clone()), selector)?;
+    Ok(SpreadConstraint {
+        max_skew: u32::from(spread.max_skew),
+        topology_key: spread.topology.clone(),
+        when_unsatisfiable: match spread.unsatisfied {
+            Unsatisfied::DoNotSchedule => WhenUnsatisfiable::DoNotSchedule,
+            Unsatisfied::ScheduleAnyway => WhenUnsatisfiable::ScheduleAnyway,
+        },
+        selector: Some(selector),
+        min_domains: spread.min_domains.map(u32::from),
+        node_affinity_policy: match spread.node_affinity_policy {
+            NodeAffinityPolicy::Honor => NodePolicy::Honor,
+            NodeAffinityPolicy::Ignore => NodePolicy::Ignore,
+        },
+        node_taints_policy: match spread.node_taints_policy {
+            NodeTaintsPolicy::Honor => NodePolicy::Honor,
+            NodeTaintsPolicy::Ignore => NodePolicy::Ignore,
+        },
+        match_label_keys: spread.match_label_keys.clone(),
+        optional: spread.optional,
+    })
+}

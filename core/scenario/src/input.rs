@@ -1,0 +1,384 @@
+//! Inputs: the actions that a user or a script can apply to a run.
+
+use super::{Client, Errors, Fails, Image, NodeSpec, Spell, Submit};
+use serde::{Deserialize, Serialize};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::Stack;
+use switchyard_consensus::Abilities;
+use switchyard_policies::admit::Admit;
+use switchyard_policies::balance::BalancePolicy;
+use switchyard_policies::detect::DetectPolicy;
+use switchyard_policies::guard::Guard;
+use switchyard_policies::heal::Heal;
+use switchyard_policies::place::PlacePolicy;
+use switchyard_policies::predict::PredictPolicy;
+use switchyard_policies::queue::QueuePolicy;
+use switchyard_policies::retry::RetryPolicy;
+use switchyard_policies::standby::StandbyPolicy;
+
+/// The name for whichever control node leads when an input is applied.
+pub const LEADER: &str = "leader";
+
+/// The name for the next control node after the leader that is up, unless a worker has this name.
+pub const FOLLOWER: &str = "follower";
+
+/// The name for the control nodes that a partition does not list, unless a worker has this name.
+pub const OTHERS: &str = "others";
+
+/// The name of the gateway, where tasks enter.
+pub const GATEWAY: &str = "gateway";
+
+/// The name of the one control node of a control plane that is not replicated.
+pub const CONTROL: &str = "control";
+
+/// The name for all peers of the other end of an impaired link.
+pub const ALL: &str = "all";
+
+/// The prefix to a class that names the client that sends its tasks: `client/web`.
+pub const CLIENT: &str = "client/";
+
+/// Why a protocol without [`Abilities::corruption`] takes no corrupting disk.
+pub(super) const NO_CORRUPTION: &str = "unsupported: only the log of Raft can be corrupted";
+
+/// Script step: an input and its time, written as one map such as `{at: 12s, crash: w3}`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Step {
+    /// Time of the step.
+    pub at: Time,
+    /// Input to apply.
+    pub input: Input,
+}
+
+/// Input to a run, from a script or a user, and the only way to change a run. Nodes and tasks are given by name.
+///
+/// Where a worker's name is expected, a label such as `zone=a` means every worker in service that has it: in `crash`,
+/// `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`, `drain`, `uncordon`, `isolate`,
+/// `corrupt_results`, the groups of `partition`, and one end of `cut` and `impair`. `zone` and `region` also mean the
+/// labels of Kubernetes.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum Input {
+    /// Crashes the named worker or control node, which loses everything but its disk. Here and in other steps, a label
+    /// such as `zone=a` selects every worker that has it, and `leader` or `follower` selects a control node by its
+    /// role.
+    Crash(String),
+    /// Restarts the named node after a crash: a worker without tasks, a control node from its disk.
+    Restart(String),
+    /// Pauses the named node, which keeps its state until `resume`.
+    Pause(String),
+    /// Resumes the named node after a pause.
+    Resume(String),
+    /// Changes the speed of a worker, or the processing delay of a control node.
+    Slow(Slow),
+    /// Adds worker nodes.
+    AddNode(NodeSpec),
+    /// Removes the named worker; its tasks are rescheduled.
+    RemoveNode(String),
+    /// Submits tasks.
+    Submit(Submit),
+    /// Changes the queue discipline, `policies.queue`.
+    SetQueue(QueuePolicy),
+    /// Changes the load balancer, `policies.balance`.
+    SetBalance(BalancePolicy),
+    /// Changes the placement policy, `policies.place`.
+    SetPlace(PlacePolicy),
+    /// Changes the predictor, `policies.predict`, for tasks that arrive from now on.
+    SetPredict(PredictPolicy),
+    /// Partitions the network into 2 or more groups of names, until `heal`; nodes in no group still reach all groups.
+    /// `others` stands for the control nodes that are not named.
+    Partition(Vec<Vec<String>>),
+    /// Cuts a link in one direction, until `heal`.
+    Cut(Way),
+    /// Heals all partitions, cuts, isolations and impaired links; written `heal: all`.
+    Heal(All),
+    /// Forces an election timeout on the named control node, which starts an election.
+    Timeout(String),
+    /// Transfers leadership to the named control node.
+    Transfer(String),
+    /// Isolates the named node from all its peers, until `heal`.
+    Isolate(String),
+    /// Impairs a link in one direction, until `heal`: it loses, duplicates or delays messages.
+    Impair(Impair),
+    /// Sets the clock drift of a control node.
+    Drift {
+        /// Name of the control node.
+        node: String,
+        /// Clock rate, as a factor from 0.1 to 10: 1.1 is 10% fast.
+        rate: f64,
+    },
+    /// Fills the disk of the named control node, which accepts no writes until `free_disk`.
+    FillDisk(String),
+    /// Frees the disk of the named control node, which accepts writes again.
+    FreeDisk(String),
+    /// Sets the disk latency of a control node. A crash loses the writes that are not yet durable.
+    SlowDisk {
+        /// Name of the control node.
+        node: String,
+        /// Time to make a write durable (fsync).
+        sync: Duration,
+    },
+    /// Makes a control node's disk lie: a crash loses the latest writes although they were reported as durable.
+    /// Protocols rely on their disks, so this may violate safety.
+    LyingDisk {
+        /// Name of the control node.
+        node: String,
+        /// Maximum number of writes that a crash loses; 0 makes the disk reliable again.
+        writes: u32,
+    },
+    /// Makes the named control node take a snapshot and compact its log.
+    Snapshot(String),
+    /// Changes the membership of the control plane to a new set of voters, creating the nodes that do not exist yet.
+    SetReplicas {
+        /// Names of the voters after the change, such as `[n1, n2, n4]`.
+        voters: Vec<String>,
+        /// Method of the membership change.
+        #[serde(default)]
+        way: ChangeWay,
+    },
+    /// Asks the leader to add the named control node as a learner, which gets the log but has no vote. The node is
+    /// created if it does not exist.
+    AddLearner(String),
+    /// Asks the leader to promote the named control node to a voter, as a single-server change.
+    Promote(String),
+    /// Asks the leader to remove the named control node, as a single-server change.
+    RemoveMember(String),
+    /// Expires all election timers now, to provoke a split vote; written `split_vote: all`.
+    SplitVote(All),
+    /// Sets all election timers to expire together with the latest one; written `align_timers: all`.
+    AlignTimers(All),
+    /// Staggers the election timers so that they expire far apart; written `spread_timers: all`.
+    SpreadTimers(All),
+    /// Sends a client's read to the named control node.
+    Read(String),
+    /// Starts a rolling update of a service to a new image.
+    Update(Rollout),
+    /// Scales a service to a number of replicas.
+    Scale {
+        /// Name of the service.
+        service: String,
+        /// New number of replicas.
+        replicas: u16,
+    },
+    /// Drains the named worker: its containers are evicted as far as disruption budgets allow, and it gets no new
+    /// containers or tasks.
+    Drain(String),
+    /// Uncordons the named worker after a drain, so that it gets work again.
+    Uncordon(String),
+    /// Stops all services in reverse dependency order; written `down: all`.
+    Down(All),
+    /// Starts all services again after `down`, in dependency order; written `up: all`.
+    Up(All),
+    /// Sends a client's read with a given read mode, instead of the control plane's own.
+    ReadAs {
+        /// Name of the control node.
+        node: String,
+        /// Read mode; `lease` needs a control plane with `reads: lease`.
+        way: ReadWay,
+    },
+    /// Drops a message in flight, given by the number of the event that sent it. On a connection it is retransmitted
+    /// later.
+    Drop(u64),
+    /// Holds a message in flight, given by the number of the event that sent it.
+    Hold(u64),
+    /// Delivers a message in flight now, given by the number of the event that sent it.
+    Deliver(u64),
+    /// Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried.
+    Write(char),
+    /// Changes the client settings, `policies.client`.
+    SetClient(Client),
+    /// Changes the retry policy, `policies.retry`.
+    SetRetry(RetryPolicy),
+    /// Replaces the guards of every client, `policies.guard`, and resets their state.
+    SetGuard(Stack<Guard>),
+    /// Changes the admission control, `policies.admit`.
+    SetAdmit(Stack<Admit>),
+    /// Changes the error injection, `errors`.
+    SetErrors(Errors),
+    /// Changes the failure detector, `policies.detect`.
+    SetDetect(DetectPolicy),
+    /// Changes the self-healing rules, `policies.heal`.
+    SetHeal(Stack<Heal>),
+    /// Changes the standby mode of spares, `policies.standby`.
+    SetStandby(StandbyPolicy),
+    /// Pauses a worker for a given time, then resumes it.
+    Stall(Spell),
+    /// Makes a worker show signs of failure for a given time, then crash.
+    Warn(Spell),
+    /// Cancels all open requests of the named class.
+    Cancel(String),
+    /// Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts.
+    CorruptDisk {
+        /// Name of the control node.
+        node: String,
+        /// Position of the entry, counted back from the last one, which is 0. In a shorter log the first entry is
+        /// corrupted.
+        #[serde(default)]
+        back: u32,
+    },
+    /// Corrupts the results on the named worker's disk; needs `disks.results`. The worker reads them when it restarts.
+    CorruptResults(String),
+}
+
+impl Input {
+    /// How a script spells it, if it is about clients, detectors, healing or spares.
+    #[must_use]
+    pub fn resilience_key(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::SetClient(_) => "set_client",
+            Self::SetRetry(_) => "set_retry",
+            Self::SetGuard(_) => "set_guard",
+            Self::SetAdmit(_) => "set_admit",
+            Self::SetErrors(_) => "set_errors",
+            Self::SetDetect(_) => "set_detect",
+            Self::SetHeal(_) => "set_heal",
+            Self::SetStandby(_) => "set_standby",
+            Self::Stall(_) => "stall",
+            Self::Warn(_) => "warn",
+            Self::Cancel(_) => "cancel",
+            _ => return None,
+        })
+    }
+
+    /// True when it gives the run clients that wait for answers.
+    #[must_use]
+    pub fn needs_clients(&self) -> bool {
+        matches!(
+            self,
+            Self::SetClient(_) | Self::SetRetry(_) | Self::SetGuard(_) | Self::SetAdmit(_) | Self::SetErrors(_)
+        )
+    }
+
+    /// Whether a protocol with these abilities can do it.
+    ///
+    /// # Errors
+    /// What the protocol lacks.
+    pub fn is_supported(&self, abilities: Abilities) -> Result<(), &'static str> {
+        match self {
+            Self::SetReplicas { .. } | Self::AddLearner(_) | Self::Promote(_) | Self::RemoveMember(_)
+                if !abilities.membership =>
+            {
+                Err("unsupported: the members of this protocol are fixed")
+            }
+            Self::CorruptDisk { .. } if !abilities.corruption => Err(NO_CORRUPTION),
+            Self::Transfer(_) if !abilities.transfer => Err("unsupported: this protocol has no transfer of leadership"),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// One-way network link. Each end is a node name, `gateway`, or `client/` followed by a class.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Way {
+    /// Name of the sender.
+    pub from: String,
+    /// Name of the receiver.
+    pub to: String,
+}
+
+/// Change of a node's speed: `factor` for a worker, `delay` for a control node.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Slow {
+    /// Name of the worker or control node.
+    pub node: String,
+    /// New speed of a worker, as a factor of its original speed from 0.001 to 100; required for a worker.
+    /// Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub factor: Option<f64>,
+    /// Processing time of a control node per message and timer, initially 0; required for a control node.
+    /// Default: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub delay: Option<Duration>,
+}
+
+impl Slow {
+    /// A worker that works at `factor` of the speed that it was made with.
+    #[must_use]
+    pub fn worker(node: String, factor: f64) -> Self {
+        Self { node, factor: Some(factor), delay: None }
+    }
+
+    /// A control node that takes `delay` over everything that it handles.
+    #[must_use]
+    pub fn control(node: String, delay: Duration) -> Self {
+        Self { node, factor: None, delay: Some(delay) }
+    }
+}
+
+/// Impairment of a one-way network link: message loss, duplication and delay.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Impair {
+    /// Name of the sender, or `all` for every peer of `to`.
+    pub from: String,
+    /// Name of the receiver, or `all` for every peer of `from`.
+    pub to: String,
+    /// Probability that a message is lost, from 0 to 1. Default 0.
+    #[serde(default, skip_serializing_if = "super::is_zero")]
+    pub loss: f64,
+    /// Probability that a message is duplicated, from 0 to 1; a connection drops the duplicate. Default 0.
+    #[serde(default, skip_serializing_if = "super::is_zero")]
+    pub duplicate: f64,
+    /// Maximum extra delay: each message gets a random delay up to this, so messages may be reordered. Default 0 s.
+    #[serde(default, skip_serializing_if = "is_no_time")]
+    pub delay: Duration,
+}
+
+/// Rolling update of a service.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+pub struct Rollout {
+    /// Name of the service.
+    pub service: String,
+    /// New container image.
+    pub image: Image,
+    /// Failure injection for the new containers. Default: they never fail.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fails: Option<Fails>,
+}
+
+/// Method of a membership change in the control plane.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum ChangeWay {
+    /// Joint consensus: all members change at once.
+    #[default]
+    Joint,
+    /// Single-server changes: one member at a time.
+    Single,
+}
+
+/// Read mode of the control plane.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum ReadWay {
+    /// Stale read: answered at once from the node's local state.
+    Stale,
+    /// Read index: answered after a majority has confirmed the leader.
+    #[default]
+    ReadIndex,
+    /// Lease read: answered at once while the leader holds a lease.
+    Lease,
+}
+
+/// The keyword `all`, for steps that take no other argument.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum All {
+    /// The only value.
+    #[default]
+    All,
+}
+
+fn is_no_time(time: &Duration) -> bool {
+    time.is_zero()
+}

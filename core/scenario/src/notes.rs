@@ -1,0 +1,129 @@
+//! Notes about settings that a scenario accepts and its run ignores.
+//!
+//! A setting gets a note when the rest of the scenario rules its effect out, whatever the seed. Two kinds get none: a setting
+//! that waits for an event, as a disruption budget does for a drain, and an attribute that another policy would read, as a task's
+//! priority under `fcfs`. The law of effect, `tests/tests/effect`, holds the rules against runs.
+
+mod fields;
+mod policies;
+mod quantum;
+mod scripts;
+
+use super::steps::StepPath;
+use super::{Input, Policies, Scenario, Step};
+use serde::Serialize;
+use std::fmt;
+use switchyard_base::clock::Time;
+
+/// The most notes of a scenario; further ones are dropped.
+const NOTES_MAX: usize = 50;
+
+/// Each adds the notes of one kind.
+const RULES: &[fn(&Context, &mut Vec<Note>)] = &[policies::notes, quantum::notes, fields::notes, scripts::notes];
+
+/// Note about a part of the input that does not affect the run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct Note {
+    /// Path of the setting, such as `policies.place`; empty for the input as a whole.
+    pub path: String,
+    /// What is ignored, and why.
+    pub reason: String,
+}
+
+impl Note {
+    #[doc(hidden)]
+    pub fn new(path: impl Into<String>, reason: impl Into<String>) -> Self {
+        Self { path: path.into(), reason: reason.into() }
+    }
+
+    fn no_effect(path: String, cause: &str) -> Self {
+        Self { path, reason: format!("has no effect, because {cause}") }
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.path.is_empty() {
+            true => f.write_str(&self.reason),
+            false => write!(f, "{}: {}", self.path, self.reason),
+        }
+    }
+}
+
+impl Scenario {
+    /// The settings that have no effect on its run, each with the reason; at most 50.
+    ///
+    /// ```
+    /// # mod switchyard { pub use switchyard_scenario as scenario; }
+    /// use switchyard::scenario::Scenario;
+    /// let scenario = Scenario::parse("{version: 1, nodes: [{taints: [{key: gpu}]}]}").unwrap();
+    /// assert_eq!(scenario.notes()[0].path, "nodes.0.taints");
+    /// ```
+    #[must_use]
+    pub fn notes(&self) -> Vec<Note> {
+        Context::new(self, &self.policies, self.steps()).notes()
+    }
+
+    /// The same for one moment of a run that took `inputs`: of the policies that steps set, only those in force count.
+    #[doc(hidden)]
+    pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
+        let mut past: Vec<_> = self.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
+        Step::sort_by_time(&mut past);
+        let mut policies = self.policies.clone();
+        past.iter().for_each(|step| _ = policies.set(&step.input));
+        let others = self.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
+        Context::new(self, &policies, others.chain(self.alarm_steps())).notes()
+    }
+}
+
+const NO_TASKS: &str = "it applies only to the tasks of workload, and there are none";
+
+/// What the rules know of a run. A fact that begins with `has` is true if it is so at any time.
+struct Context<'a> {
+    scenario: &'a Scenario,
+    policies: &'a Policies,
+    steps: Vec<(StepPath, &'a Input)>,
+    /// Every policy that is ever in force.
+    uses: Vec<policies::Use<'a>>,
+    /// Tasks that pass the queue discipline and the balancer, which those of batch jobs do not.
+    has_tasks: bool,
+    has_clients: bool,
+    has_detector: bool,
+    has_retries: bool,
+    /// The balancer is asked: `policies.place` leaves the choice to it.
+    has_balancer: bool,
+    /// The central queue always reserves a node for each task.
+    backfills: bool,
+}
+
+impl<'a> Context<'a> {
+    fn new(scenario: &'a Scenario, policies: &'a Policies, steps: impl Iterator<Item = (StepPath, &'a Input)>) -> Self {
+        let steps: Vec<_> = steps.collect();
+        let has_step = |is: fn(&Input) -> bool| steps.iter().any(|(_, input)| is(input));
+        let has_tasks = !scenario.workload.is_empty() || has_step(|input| matches!(input, Input::Submit(_)));
+        let has_clients = scenario.has_clients() || policies.has_clients() || has_step(Input::needs_clients);
+        let uses = policies::uses(scenario, policies, &steps);
+        let has = |family, is: &dyn Fn(&str) -> bool| uses.iter().any(|used| used.family == family && is(used.key));
+        Self {
+            scenario,
+            policies,
+            has_tasks,
+            has_clients,
+            has_detector: policies.detect.is_some() || has("detect", &|_| true),
+            has_retries: has("retry", &|key| key != "none"),
+            has_balancer: has("place", &|key| key == "balancer"),
+            backfills: !has("queue", &|key| !policies.binding.reserves_nodes(key)),
+            uses,
+            steps,
+        }
+    }
+
+    fn notes(&self) -> Vec<Note> {
+        let mut notes = Vec::new();
+        RULES.iter().for_each(|rule| rule(self, &mut notes));
+        notes.truncate(NOTES_MAX);
+        notes
+    }
+}

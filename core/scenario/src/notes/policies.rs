@@ -1,0 +1,156 @@
+//! Policies that decide nothing, and parameters that their policy does not read.
+
+use super::{Context, NO_TASKS, Note};
+use crate::steps::StepPath;
+use crate::{Binding, Input, Policies, Scenario};
+use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
+
+/// Why a policy decides nothing, if that is so.
+fn idle(cx: &Context, used: &Use) -> Option<&'static str> {
+    Some(match (used.family, used.key) {
+        ("queue", _) if !(cx.has_tasks || cx.scenario.batch.is_some() && cx.uses.iter().any(Use::affects_jobs)) => {
+            NO_TASKS
+        }
+        // Containers are always placed by these rules.
+        ("place", "kube") if !cx.has_tasks && !cx.scenario.services.is_empty() && used.changed().count() == 0 => {
+            return None;
+        }
+        ("balance" | "place" | "predict" | "retry" | "guard" | "admit", _) if !cx.has_tasks => NO_TASKS,
+        ("balance" | "place", _) if cx.backfills => "backfilling chooses the node of each task itself",
+        ("balance", _) if !cx.has_balancer => "policies.place chooses the nodes",
+        ("retry", _) if used.path == "policies.retry" && cx.scenario.workload.iter().all(|it| it.retry.is_some()) => {
+            "every source sets its own"
+        }
+        ("guard", "finagle_budget" | "grpc_budget" | "envoy_budget") if !cx.has_retries => {
+            "it limits retries, and there is no retry policy"
+        }
+        ("heal", "restart" | "replace") if !cx.has_detector => "no node is declared dead without policies.detect",
+        _ => return None,
+    })
+}
+
+/// Why a policy does not read a parameter, if that is so.
+fn unread(cx: &Context, used: &Use, param: &str) -> Option<String> {
+    let (other, values): (_, &[_]) = match (used.key, param) {
+        ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
+            return Some("only the central queue of late binding reclaims".to_owned());
+        }
+        ("round_robin", "quantum" | "arrival_first") | ("canary", "percent" | "tolerance") if !cx.has_tasks => {
+            return Some(NO_TASKS.to_owned());
+        }
+        ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => ("decreasing", &["false"]),
+        ("priority", "aging_step") => ("aging_interval", &["0"]),
+        ("bandit", "epsilon") => ("algorithm", &["ucb1", "thompson"]),
+        ("phi_accrual", "pause" | "min_deviation") => ("formula", &["cassandra"]),
+        _ => return None,
+    };
+    let value = used.word(other).filter(|value| values.contains(value))?;
+    Some(format!("it is not read while {other} is {value}"))
+}
+
+pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
+    for used in cx.uses.iter().filter(|used| !used.is_default()) {
+        if let Some(cause) = idle(cx, used) {
+            notes.push(Note::no_effect(used.path.clone(), cause));
+            continue;
+        }
+        for param in used.changed() {
+            if let Some(cause) = unread(cx, used, param) {
+                notes.push(Note::no_effect(format!("{}.{}.{param}", used.path, used.key), &cause));
+            }
+        }
+    }
+}
+
+/// A policy of any family, at the path that puts it in force.
+pub(super) struct Use<'a> {
+    pub path: String,
+    pub family: &'static str,
+    pub key: &'static str,
+    params: &'static [Param],
+    values: &'a [Value],
+}
+
+impl<'a> Use<'a> {
+    fn of<F: Family>(path: &str, policy: &'a Policy<F>) -> Self {
+        let (params, values) = (policy.entry().params, &policy.values().0);
+        Self { path: path.to_owned(), family: F::NAME, key: policy.key(), params, values }
+    }
+
+    /// A stack of one policy is written without a list.
+    fn of_stack<F: Family>(path: &str, stack: &'a Stack<F>) -> Vec<Self> {
+        match &stack.0[..] {
+            [policy] => vec![Self::of(path, policy)],
+            all => all.iter().enumerate().map(|(index, policy)| Self::of(&format!("{path}.{index}"), policy)).collect(),
+        }
+    }
+
+    /// A scenario does not keep whether a default was written out.
+    fn is_default(&self) -> bool {
+        const DEFAULTS: [(&str, &str); 4] =
+            [("queue", "fcfs"), ("balance", "round_robin"), ("place", "balancer"), ("predict", "exact")];
+        DEFAULTS.contains(&(self.family, self.key))
+    }
+
+    /// Of a queue discipline, batch jobs take only the sharing of processors and the cost of a context switch.
+    fn affects_jobs(&self) -> bool {
+        self.key == "processor_sharing" || self.changed().any(|param| param == "context_switch")
+    }
+
+    /// The parameters that differ from their defaults.
+    fn changed(&self) -> impl Iterator<Item = &'static str> {
+        self.params().filter(|(param, value)| **value != param.kind.default()).map(|(param, _)| param.key)
+    }
+
+    fn params(&self) -> impl Iterator<Item = (&'static Param, &Value)> {
+        self.params.iter().zip(self.values)
+    }
+
+    /// The value of a parameter, if it is a choice or turned off.
+    fn word(&self, key: &str) -> Option<&'static str> {
+        let (param, value) = self.params().find(|(param, _)| param.key == key)?;
+        match (param.kind, value) {
+            (ParamKind::Choice { options, .. }, Value::Choice(index)) => Some(options[*index]),
+            (_, Value::Flag(false)) => Some("false"),
+            (_, Value::Duration(length)) if length.is_zero() => Some("0"),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn uses<'a>(
+    scenario: &'a Scenario,
+    policies: &'a Policies,
+    steps: &[(StepPath, &'a Input)],
+) -> Vec<Use<'a>> {
+    let mut all = vec![
+        Use::of("policies.queue", &policies.queue),
+        Use::of("policies.balance", &policies.balance),
+        Use::of("policies.place", &policies.place),
+        Use::of("policies.predict", &policies.predict),
+    ];
+    all.extend(policies.detector.as_ref().map(|policy| Use::of("policies.detect", policy)));
+    all.extend(policies.retry.as_ref().map(|policy| Use::of("policies.retry", policy)));
+    all.extend(Use::of_stack("policies.guard", &policies.guard));
+    all.extend(Use::of_stack("policies.admit", &policies.admit));
+    all.extend(Use::of_stack("policies.heal", &policies.heal));
+    for (index, source) in scenario.workload.iter().enumerate() {
+        all.extend(source.retry.as_ref().map(|policy| Use::of(&format!("workload.{index}.retry"), policy)));
+    }
+    for (step, input) in steps {
+        let path = |family: &str| format!("{step}.set_{family}");
+        match input {
+            Input::SetQueue(policy) => all.push(Use::of(&path("queue"), policy)),
+            Input::SetBalance(policy) => all.push(Use::of(&path("balance"), policy)),
+            Input::SetPlace(policy) => all.push(Use::of(&path("place"), policy)),
+            Input::SetPredict(policy) => all.push(Use::of(&path("predict"), policy)),
+            Input::SetDetect(policy) => all.push(Use::of(&path("detect"), policy)),
+            Input::SetRetry(policy) => all.push(Use::of(&path("retry"), policy)),
+            Input::SetGuard(stack) => all.extend(Use::of_stack(&path("guard"), stack)),
+            Input::SetAdmit(stack) => all.extend(Use::of_stack(&path("admit"), stack)),
+            Input::SetHeal(stack) => all.extend(Use::of_stack(&path("heal"), stack)),
+            _ => {}
+        }
+    }
+    all
+}

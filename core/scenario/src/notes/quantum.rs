@@ -1,0 +1,28 @@
+//! A quantum in seconds beside tasks in milliseconds, which is nearly always a forgotten unit.
+
+use super::{Context, Note};
+use switchyard_base::clock::{Duration, SECOND};
+use switchyard_base::policy::Value;
+
+pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
+    let (queue, workload) = (&cx.policies.queue, &cx.scenario.workload);
+    let index = queue.entry().params.iter().position(|param| param.key == "quantum");
+    let quantum = match index.and_then(|index| queue.values().0.get(index)) {
+        Some(Value::Duration(quantum)) => *quantum,
+        Some(Value::Durations(quanta)) => quanta.first().copied().unwrap_or_default(),
+        _ => return,
+    };
+    if !quantum.0.is_multiple_of(SECOND) || workload.iter().any(|source| source.arrivals.is_some()) {
+        return;
+    }
+    let lengths = || workload.iter().flat_map(|source| &source.tasks).map(|task| task.work);
+    if lengths().all(|length| length < quantum)
+        && lengths().any(|length| !length.is_zero() && length < Duration::SECOND)
+    {
+        let (path, number) = (format!("policies.queue.{}.quantum", queue.key()), quantum.0 / SECOND);
+        let reason = format!(
+            "{quantum} is longer than every task: a bare number is seconds, so write {number}ms for milliseconds"
+        );
+        notes.push(Note::new(path, reason));
+    }
+}

@@ -1,0 +1,50 @@
+//! Scripts that are never called, and functions of scripts that are not, which are usually misspelt.
+
+use super::{Context, NOTES_MAX, Note};
+use crate::Input;
+use switchyard_base::clock::Time;
+use switchyard_base::hint::short;
+use switchyard_policies::script::{Role, Script, unused};
+
+pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
+    for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
+        let mut at_start = cx.scenario.script.iter().filter(|step| step.at == Time::ZERO);
+        let replaces = |input: &Input| input.replaced().is_some_and(|(replaced, _)| replaced == role);
+        // The notes of one moment have no steps that replace policies.
+        if cx.steps.iter().any(|(_, input)| replaces(input)) && at_start.any(|step| replaces(&step.input)) {
+            notes.push(Note::no_effect(format!("policies.{}", role.key()), "a step of script replaces it at time 0"));
+        }
+    }
+    let all = scripts(cx);
+    for (path, _, script) in &all {
+        // One file may serve several roles.
+        let others = all.iter().filter(|(.., other)| other.source() == script.source()).map(|(_, role, _)| *role);
+        let roles: Vec<_> = Role::ALL.into_iter().filter(|it| others.clone().any(|other| other == *it)).collect();
+        for (unused, meant) in unused(&roles, script) {
+            let (name, line) = (short(&unused.name), unused.line);
+            let reason = match (meant, unused.is_function) {
+                (None, _) => format!("the function {name:?} in line {line} is never called"),
+                (Some(meant), true) => {
+                    format!("the function {name:?} in line {line} is never called; the simulation calls {meant}")
+                }
+                (Some(meant), false) => {
+                    format!("the value {name:?} in line {line} is never read; the simulation calls {meant}")
+                }
+            };
+            notes.push(Note::new(path, reason));
+        }
+    }
+}
+
+/// Each script once, with the path that puts it in force first.
+fn scripts<'a>(cx: &Context<'a>) -> Vec<(String, Role, &'a Script)> {
+    let mut all: Vec<(String, Role, &Script)> = Vec::new();
+    for (path, role, script) in cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied()) {
+        if all.len() < NOTES_MAX
+            && !all.iter().any(|(_, known, other)| *known == role && other.source() == script.source())
+        {
+            all.push((path, role, script));
+        }
+    }
+    all
+}

@@ -1,0 +1,272 @@
+//! The policies of a scenario. `detect` has two spellings, which are two fields here.
+
+use super::{Binding, Client, Detect, Input};
+use serde::de::value::{MapAccessDeserializer, StrDeserializer};
+use serde::de::{self, DeserializeSeed, MapAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
+use std::fmt;
+use switchyard_base::policy::{Family as _, Policy, Stack};
+use switchyard_policies::admit::Admit;
+use switchyard_policies::balance::BalancePolicy;
+use switchyard_policies::detect::{DetectPolicy, Detection};
+use switchyard_policies::guard::Guard;
+use switchyard_policies::heal::Heal;
+use switchyard_policies::place::PlacePolicy;
+use switchyard_policies::predict::PredictPolicy;
+use switchyard_policies::queue::QueuePolicy;
+use switchyard_policies::retry::RetryPolicy;
+use switchyard_policies::script::autoscaler::Rules;
+use switchyard_policies::standby::StandbyPolicy;
+
+/// Makes [`Policies`] and its written form from one list of the fields that they share.
+macro_rules! policies {
+    ($($(#[doc = $doc:literal])+ $field:ident: $kind:ty $(, unless $skip:literal)?;)+ detect
+     $($(#[doc = $later_doc:literal])+ $later:ident: $later_kind:ty, unless $later_skip:literal;)+) => {
+        /// Scheduling and resilience policies.
+        #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+        #[serde(from = "Written", into = "Written")]
+        pub struct Policies {
+            $($(#[doc = $doc])+ pub $field: $kind,)+
+            /// `detect` as heartbeat and timeout.
+            pub detect: Option<Detect>,
+            /// `detect` as a policy of its family. It goes before the other.
+            pub detector: Option<DetectPolicy>,
+            $($(#[doc = $later_doc])+ pub $later: $later_kind,)+
+        }
+
+        /// Scheduling and resilience policies.
+        #[derive(Serialize, Deserialize)]
+        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+        #[serde(deny_unknown_fields, default, rename = "Policies")]
+        pub(super) struct Written {
+            $($(#[doc = $doc])+ $(#[serde(skip_serializing_if = $skip)])? $field: $kind,)+
+            /// Failure detector: `heartbeat` and `timeout`, or a detector policy. Default: failures are not detected.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            detect: Option<DetectSpec>,
+            $($(#[doc = $later_doc])+ #[serde(skip_serializing_if = $later_skip)] $later: $later_kind,)+
+            /// Script that recommends the replicas of each service in `autoscale.services`. Default: the rule of its metric.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            autoscaler: Option<Policy<Rules>>,
+        }
+
+        impl From<Written> for Policies {
+            fn from(Written { $($field,)+ detect, $($later,)+ autoscaler }: Written) -> Self {
+                let (detect, detector) = match detect {
+                    Some(DetectSpec::Timeout(detect)) => (Some(detect), None),
+                    Some(DetectSpec::Policy(policy)) => (None, Some(policy)),
+                    None => (None, None),
+                };
+                let mut policies = Self { $($field,)+ detect, detector, $($later,)+ };
+                // The released struct can gain no field: the autoscaler's script rides with the predictor.
+                *policies.predict.slot_mut() = autoscaler.and_then(|policy| policy.script().cloned());
+                policies
+            }
+        }
+
+        impl From<Policies> for Written {
+            fn from(mut policies: Policies) -> Self {
+                let autoscaler = policies.predict.slot_mut().take().and_then(Policy::scripted);
+                let Policies { $($field,)+ detect, detector, $($later,)+ } = policies;
+                let detect = detector.map(DetectSpec::Policy).or(detect.map(DetectSpec::Timeout));
+                Self { $($field,)+ detect, $($later,)+ autoscaler }
+            }
+        }
+    };
+}
+
+policies! {
+    /// Binding: whether a task is assigned to a node on arrival (`early`) or when a node has capacity (`late`).
+    binding: Binding;
+    /// Queue discipline: the order in which waiting tasks run.
+    queue: QueuePolicy;
+    /// Load balancer, which picks the node for a task.
+    balance: BalancePolicy;
+    /// Placement policy, which matches waiting tasks to nodes with free capacity; all but `balancer` need late binding.
+    /// Default `balancer`.
+    place: PlacePolicy, unless "is_left_to_the_balancer";
+    /// Predictor of a task's work, for the policies that depend on it. Default `exact`.
+    predict: PredictPolicy, unless "is_exact";
+    detect
+    /// Maximum number of waiting tasks per queue; further tasks are rejected. With 0, a task runs at once or is
+    /// rejected. Default: no limit.
+    queue_limit: Option<u32>, unless "Option::is_none";
+    /// Client timeouts, deadlines and cancellation. Default: clients wait without limit.
+    client: Option<Client>, unless "Option::is_none";
+    /// Retry policy of clients. Default: no retries.
+    retry: Option<RetryPolicy>, unless "Option::is_none";
+    /// Client-side guards: retry budgets, circuit breakers and concurrency limits. Default: none.
+    guard: Stack<Guard>, unless "Stack::is_empty";
+    /// Server-side admission control: rate limits and load shedding. Default: none.
+    admit: Stack<Admit>, unless "Stack::is_empty";
+    /// Self-healing rules, such as restarts and outlier ejection. Default: none.
+    heal: Stack<Heal>, unless "Stack::is_empty";
+    /// Standby mode of the spares in `redundancy`. Default: hot spares that take over at once.
+    standby: Option<StandbyPolicy>, unless "Option::is_none";
+}
+
+impl Policies {
+    /// Takes the policy that an input sets; false for any other input.
+    pub fn set(&mut self, input: &Input) -> bool {
+        match input.clone() {
+            Input::SetQueue(policy) => self.queue = policy,
+            Input::SetBalance(policy) => self.balance = policy,
+            Input::SetPlace(policy) => self.place = policy,
+            Input::SetPredict(mut policy) => {
+                *policy.slot_mut() = self.predict.slot_mut().take();
+                self.predict = policy;
+            }
+            Input::SetDetect(policy) => (self.detect, self.detector) = (None, Some(policy)),
+            Input::SetClient(client) => self.client = Some(client),
+            Input::SetRetry(policy) => self.retry = Some(policy),
+            Input::SetGuard(stack) => self.guard = stack,
+            Input::SetAdmit(stack) => self.admit = stack,
+            Input::SetHeal(stack) => self.heal = stack,
+            Input::SetStandby(policy) => self.standby = Some(policy),
+            _ => return false,
+        }
+        true
+    }
+
+    /// Whether an input would change them.
+    #[must_use]
+    pub fn is_changed_by(&self, input: &Input) -> bool {
+        let mut changed = self.clone();
+        changed.set(input) && changed != *self
+    }
+
+    /// True when one of them gives the run clients that wait for answers.
+    pub(super) fn has_clients(&self) -> bool {
+        self.client.is_some() || self.retry.is_some() || !(self.guard.is_empty() && self.admit.is_empty())
+    }
+
+    /// The inputs that set each of these policies.
+    pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
+        let Self { queue, balance, place, mut predict, detector, client, retry, guard, admit, heal, standby, .. } =
+            self.clone();
+        *predict.slot_mut() = None;
+        let always =
+            [Input::SetQueue(queue), Input::SetBalance(balance), Input::SetPlace(place), Input::SetPredict(predict)];
+        let chosen = [
+            detector.map(Input::SetDetect),
+            client.map(Input::SetClient),
+            retry.map(Input::SetRetry),
+            standby.map(Input::SetStandby),
+        ];
+        let stacks = [Input::SetGuard(guard), Input::SetAdmit(admit), Input::SetHeal(heal)];
+        always.into_iter().chain(chosen.into_iter().flatten()).chain(stacks)
+    }
+}
+
+impl Default for Policies {
+    fn default() -> Self {
+        Self {
+            binding: Binding::Early,
+            queue: QueuePolicy::new("fcfs").expect("the table has fcfs"),
+            balance: BalancePolicy::new("round_robin").expect("the table has round_robin"),
+            place: PlacePolicy::new("balancer").expect("the table has balancer"),
+            predict: PredictPolicy::new("exact").expect("the table has exact"),
+            detect: None,
+            detector: None,
+            queue_limit: None,
+            client: None,
+            retry: None,
+            guard: Stack::default(),
+            admit: Stack::default(),
+            heal: Stack::default(),
+            standby: None,
+        }
+    }
+}
+
+impl Default for Written {
+    fn default() -> Self {
+        Policies::default().into()
+    }
+}
+
+fn is_left_to_the_balancer(policy: &PlacePolicy) -> bool {
+    policy.index() == 0
+}
+
+fn is_exact(policy: &PredictPolicy) -> bool {
+    policy.key() == "exact"
+}
+
+/// Failure detector: a heartbeat interval with a timeout, or a detector policy.
+#[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(untagged)]
+enum DetectSpec {
+    Timeout(Detect),
+    Policy(DetectPolicy),
+}
+
+/// The first key tells the spellings apart. An untagged enum would lose the place of an error.
+impl<'de> Deserialize<'de> for DetectSpec {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(FirstKey)
+    }
+}
+
+struct FirstKey;
+
+const FIRST_KEYS: [&str; 2 + Detection::TABLE.len()] = {
+    let (mut keys, mut place) = (["timeout"; 2 + Detection::TABLE.len()], 2);
+    keys[0] = "heartbeat";
+    while place < keys.len() {
+        keys[place] = Detection::TABLE[place - 2].key;
+        place += 1;
+    }
+    keys
+};
+
+impl<'de> DeserializeSeed<'de> for FirstKey {
+    type Value = &'static str;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
+        let key = String::deserialize(deserializer)?;
+        FIRST_KEYS.into_iter().find(|known| *known == key).ok_or_else(|| de::Error::unknown_field(&key, &FIRST_KEYS))
+    }
+}
+
+impl<'de> Visitor<'de> for FirstKey {
+    type Value = DetectSpec;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "a {} policy: its key, or a map from its key to its parameters", Detection::NAME)
+    }
+
+    fn visit_str<E: de::Error>(self, key: &str) -> Result<DetectSpec, E> {
+        DetectPolicy::deserialize(StrDeserializer::new(key)).map(DetectSpec::Policy)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut rest: A) -> Result<DetectSpec, A::Error> {
+        let first = rest.next_key_seed(self)?;
+        let whole = MapAccessDeserializer::new(Reread { first, rest });
+        match first.and_then(DetectPolicy::new) {
+            Some(_) => DetectPolicy::deserialize(whole).map(DetectSpec::Policy),
+            None => Detect::deserialize(whole).map(DetectSpec::Timeout),
+        }
+    }
+}
+
+/// A map whose first key was read already.
+struct Reread<A> {
+    first: Option<&'static str>,
+    rest: A,
+}
+
+impl<'de, A: MapAccess<'de>> MapAccess<'de> for Reread<A> {
+    type Error = A::Error;
+
+    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {
+        match self.first.take() {
+            Some(key) => seed.deserialize(StrDeserializer::new(key)).map(Some),
+            None => self.rest.next_key_seed(seed),
+        }
+    }
+
+    fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, A::Error> {
+        self.rest.next_value_seed(seed)
+    }
+}

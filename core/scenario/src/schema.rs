@@ -1,0 +1,113 @@
+//! The JSON Schema of scenarios, for editors and other programs: from the types where they say it all, by hand where
+//! the text differs from the type (portions, images, steps).
+
+use super::{EvictionDelay, Image, Input, Portion, Scenario, Step};
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
+use serde_json::{Value, json};
+use std::borrow::Cow;
+use switchyard_base::clock::{Duration, Time};
+
+/// The schema of a whole scenario, as of this version of the program.
+#[must_use]
+pub fn schema() -> Value {
+    let mut schema =
+        schemars::generate::SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<Scenario>();
+    schema.insert("title".to_owned(), json!("Switchyard scenario"));
+    let version = schema.pointer_mut("/properties/version").expect("a scenario has a version");
+    *version = json!({"description": "Format version, always 1.", "const": super::VERSION});
+    schema.to_value()
+}
+
+impl JsonSchema for Portion {
+    fn schema_name() -> Cow<'static, str> {
+        "Portion".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        json_schema!({
+            "description": "Number of containers, or a percentage of the replicas such as `25%`.",
+            "anyOf": [
+                {"type": "integer", "minimum": 0, "maximum": u16::MAX},
+                {"type": "string", "pattern": "^(100|[0-9]{1,2})%$"},
+            ],
+        })
+    }
+}
+
+/// The schema of a change of the replicas: a portion, or 101% to 255%.
+pub(super) fn change(generator: &mut SchemaGenerator) -> Schema {
+    let portion = generator.subschema_for::<Portion>().to_value();
+    json_schema!({"anyOf": [portion, {"type": "string", "pattern": "^(1[0-9]{2}|2[0-4][0-9]|25[0-5])%$"}]})
+}
+
+impl JsonSchema for EvictionDelay {
+    fn schema_name() -> Cow<'static, str> {
+        "EvictionDelay".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let time = generator.subschema_for::<Duration>().to_value();
+        json_schema!({"description": "Eviction delay: a duration, or `never`.", "anyOf": [time, {"const": "never"}]})
+    }
+}
+
+impl JsonSchema for Image {
+    fn schema_name() -> Cow<'static, str> {
+        "Image".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        json_schema!({
+            "description": "Container image: a name, or a map with `name` and `size`.",
+            "anyOf": [
+                {"type": "string"},
+                {
+                    "type": "object",
+                    "properties": {
+                        "name": {"description": "Image name with its tag, such as `web:2`.", "type": "string"},
+                        "size": {
+                            "description": "Download size for a node that lacks the image, in the data unit of `network.bandwidth`. Default 0.",
+                            "type": "number",
+                            "minimum": 0,
+                        },
+                    },
+                    "required": ["name"],
+                    "additionalProperties": false,
+                },
+            ],
+        })
+    }
+}
+
+impl JsonSchema for super::Policies {
+    fn schema_name() -> Cow<'static, str> {
+        "Policies".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        super::policies::Written::json_schema(generator)
+    }
+}
+
+impl JsonSchema for Step {
+    fn schema_name() -> Cow<'static, str> {
+        "Step".into()
+    }
+
+    /// Each input with `at` beside it.
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let mut at = generator.subschema_for::<Time>().to_value();
+        at["description"] = json!("Time of the step.");
+        let mut schema = Input::json_schema(generator);
+        let inputs = schema.get_mut("oneOf").and_then(Value::as_array_mut).expect("an enum has its variants");
+        for input in inputs {
+            input["properties"]["at"] = at.clone();
+            input["required"].as_array_mut().expect("a variant requires its key").push(json!("at"));
+        }
+        schema.insert(
+            "description".to_owned(),
+            json!("Script step: a time `at` and exactly one action, such as `{at: 12s, crash: w3}`."),
+        );
+        schema
+    }
+}

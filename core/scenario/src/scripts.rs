@@ -1,0 +1,122 @@
+//! The scripts of a scenario: which it has, and how one is put in force.
+
+use super::steps::StepPath;
+use super::{Binding, Input, Policies, Scenario};
+use switchyard_base::policy::{Family, Policy};
+use switchyard_policies::script::{Role, Script};
+
+impl Policies {
+    /// The script that decides in this role, if one does.
+    #[must_use]
+    pub fn script(&self, role: Role) -> Option<&Script> {
+        match role {
+            Role::Queue => self.queue.script(),
+            Role::Balance => self.balance.script(),
+            Role::Place => self.place.script(),
+            Role::Retry => self.retry.as_ref()?.script(),
+            _ => self.predict.slot(),
+        }
+    }
+
+    /// True when one of them is a script.
+    #[must_use]
+    pub fn has_script(&self) -> bool {
+        Role::ALL.into_iter().any(|role| self.script(role).is_some())
+    }
+
+    /// Puts a script in force. One that places brings late binding, and one that balances is given the choice of nodes.
+    pub fn set_script(&mut self, role: Role, script: Script) {
+        fn scripted<F: Family>(script: Script) -> Policy<F> {
+            Policy::scripted(script).expect("the family of a role takes scripts")
+        }
+        match role {
+            Role::Queue => self.queue = scripted(script),
+            Role::Balance => (self.balance, self.place) = (scripted(script), Self::default().place),
+            Role::Place => (self.place, self.binding) = (scripted(script), Binding::Late),
+            Role::Retry => self.retry = Some(scripted(script)),
+            _ => *self.predict.slot_mut() = Some(script),
+        }
+    }
+}
+
+impl Input {
+    /// The role whose policy it replaces, and the new policy's script.
+    #[doc(hidden)]
+    pub fn replaced(&self) -> Option<(Role, Option<&Script>)> {
+        match self {
+            Self::SetQueue(policy) => Some((Role::Queue, policy.script())),
+            Self::SetBalance(policy) => Some((Role::Balance, policy.script())),
+            Self::SetPlace(policy) => Some((Role::Place, policy.script())),
+            Self::SetRetry(policy) => Some((Role::Retry, policy.script())),
+            _ => None,
+        }
+    }
+
+    #[doc(hidden)]
+    pub fn has_script(&self) -> bool {
+        matches!(self.replaced(), Some((_, Some(_))))
+    }
+}
+
+impl Scenario {
+    /// The same with a script in force for the whole run. What it expects of its own policies is left out.
+    #[must_use]
+    pub fn scripted(&self, role: Role, script: Script) -> Self {
+        let mut scenario = self.clone();
+        scenario.policies.set_script(role, script);
+        scenario.script.retain(|step| step.input.replaced().is_none_or(|(replaced, _)| replaced != role));
+        scenario.expect.clear();
+        if role == Role::Retry {
+            scenario.workload.iter_mut().for_each(|source| source.retry = None);
+        }
+        scenario
+    }
+
+    /// True when a script of this role would have something to decide.
+    #[must_use]
+    pub fn suits(&self, role: Role) -> bool {
+        let scales = self.autoscale.as_ref().is_some_and(|autoscale| !autoscale.services.is_empty());
+        let has_choice = self.nodes.iter().map(|node| u64::from(node.count)).sum::<u64>() > 1;
+        let decides = match role {
+            Role::Queue => true,
+            Role::Balance | Role::Place => has_choice,
+            Role::Retry => self.has_clients(),
+            _ => scales,
+        };
+        decides
+            && !self.workload.is_empty()
+            && (role != Role::Place || self.scripted(role, Script::default()).check().is_ok())
+    }
+
+    /// True when a script decides at some time of its run.
+    #[must_use]
+    pub fn has_script(&self) -> bool {
+        self.scripts().next().is_some()
+    }
+
+    /// Every script that is in force at some time of its run.
+    #[doc(hidden)]
+    pub fn scripts(&self) -> impl Iterator<Item = &Script> {
+        self.scripts_under(&self.policies, self.steps()).map(|(.., script)| script)
+    }
+
+    /// The same under other policies and steps, each with the path that puts it in force and its role.
+    pub(super) fn scripts_under<'a>(
+        &'a self,
+        policies: &'a Policies,
+        steps: impl Iterator<Item = (StepPath, &'a Input)>,
+    ) -> impl Iterator<Item = (String, Role, &'a Script)> {
+        let first = Role::ALL
+            .into_iter()
+            .filter_map(|role| policies.script(role).map(|script| (format!("policies.{}", role.key()), role, script)));
+        let of_sources = self.workload.iter().enumerate().filter_map(|(index, source)| {
+            let script = source.retry.as_ref()?.script()?;
+            Some((format!("workload.{index}.retry"), Role::Retry, script))
+        });
+        let later = steps.filter_map(|(path, input)| {
+            let (role, script) = input.replaced()?;
+            script.map(|script| (format!("{path}.set_{}", role.key()), role, script))
+        });
+        first.chain(of_sources).chain(later)
+    }
+}

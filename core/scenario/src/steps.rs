@@ -1,0 +1,61 @@
+//! The steps of a scenario, in its script and in its alarms.
+
+use super::{Input, Policies, Scenario, Step};
+use std::borrow::Borrow;
+use std::fmt;
+use switchyard_base::order::sort_by_key;
+
+/// Where a step stands in a scenario.
+#[derive(Clone, Copy)]
+pub(super) struct StepPath {
+    /// The index of its alarm; `None` in the script.
+    alarm: Option<usize>,
+    index: usize,
+}
+
+impl fmt::Display for StepPath {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.alarm {
+            Some(alarm) => write!(f, "alarms.{alarm}.then.{}", self.index),
+            None => write!(f, "script.{}", self.index),
+        }
+    }
+}
+
+impl Scenario {
+    pub(super) fn steps(&self) -> impl Iterator<Item = (StepPath, &Input)> {
+        self.script_steps(&[]).chain(self.alarm_steps())
+    }
+
+    /// Those of the script, continued by a user's `inputs`.
+    pub(super) fn script_steps<'a>(&'a self, inputs: &'a [Step]) -> impl Iterator<Item = (StepPath, &'a Input)> {
+        numbered(None, self.script.iter().chain(inputs))
+    }
+
+    pub(super) fn alarm_steps(&self) -> impl Iterator<Item = (StepPath, &Input)> {
+        self.alarms.iter().enumerate().flat_map(|(index, alarm)| numbered(Some(index), alarm.then.iter()))
+    }
+}
+
+fn numbered<'a>(
+    alarm: Option<usize>,
+    steps: impl Iterator<Item = &'a Step>,
+) -> impl Iterator<Item = (StepPath, &'a Input)> {
+    steps.enumerate().map(move |(index, step)| (StepPath { alarm, index }, &step.input))
+}
+
+impl Step {
+    /// Steps of the same time keep their order.
+    #[doc(hidden)]
+    pub fn sort_by_time(steps: &mut [impl Borrow<Self>]) {
+        sort_by_key(steps, |step| (step.borrow().at.0, 0));
+    }
+}
+
+impl Input {
+    /// True for those that [`Policies::set`] takes.
+    #[doc(hidden)]
+    pub fn sets_policy(&self) -> bool {
+        Policies::default().set(self)
+    }
+}

@@ -1,0 +1,251 @@
+//! Exercises about the protocols beside Raft: one server is put in a state and gets events, or several follow a script.
+//!
+//! Cases number their servers freely; replicas are numbered by rank. Commands are texts.
+
+pub(super) mod multi_paxos;
+pub(super) mod paxos;
+pub(super) mod primary_backup;
+pub(super) mod script;
+pub(super) mod vr;
+pub(super) mod zab;
+
+use super::{Answer, Given, Problem};
+use serde_json::{Value, json};
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::{
+    Ballot, Boot, Edit, Effect, Entries, Entry, Index, Journal, Membership, Outbox, Payload, Proposal, Protocol,
+    REPLICAS_MAX, ReplicaSet, Request, RequestId, Stamp, Suffix, Term,
+};
+
+/// The largest round, epoch, view, index or time of a case.
+const NUMBER_MAX: i64 = 1_000_000_000;
+/// The most events or steps of a case.
+const EVENTS_MAX: usize = 1_000;
+/// How cases write an entry without a command.
+const NOOP: &str = "no-op";
+
+type Read<T> = Result<T, Problem>;
+
+impl Given<'_> {
+    fn as_count(&self) -> Read<u64> {
+        Ok(self.as_whole(0, NUMBER_MAX)? as u64)
+    }
+
+    fn count(&self, key: &str) -> Read<u64> {
+        Ok(self.whole(key, 0, NUMBER_MAX)? as u64)
+    }
+
+    fn index(&self, key: &str) -> Read<Index> {
+        self.count(key).map(Index)
+    }
+
+    /// The field `key` as `read` takes it, or `default` where it is missing.
+    fn or<T>(&self, key: &str, default: T, read: impl FnOnce(&Self) -> Read<T>) -> Read<T> {
+        self.optional(key)?.map_or(Ok(default), |value| read(&value))
+    }
+
+    fn count_or(&self, key: &str, default: u64) -> Read<u64> {
+        self.or(key, default, Self::as_count)
+    }
+
+    /// What the word under `key` stands for; the first where it is missing.
+    fn word<T: Copy>(&self, key: &str, words: &[(&str, T)]) -> Read<T> {
+        self.or(key, words[0].1, |given| {
+            let found = words.iter().find(|(word, _)| given.value() == word);
+            let known: Vec<_> = words.iter().map(|(word, _)| *word).collect();
+            found.map(|(_, value)| *value).ok_or_else(|| given.not(&format!("one of {}", known.join(", "))))
+        })
+    }
+
+    fn as_pair(&self, expected: &str) -> Read<[Self; 2]> {
+        self.items()?.try_into().map_err(|_| self.not(expected))
+    }
+
+    fn events(&self, key: &str) -> Read<Vec<Self>> {
+        let events = Some(self.list(key)?).filter(|events| events.len() <= EVENTS_MAX);
+        events.ok_or_else(|| self.problem_at(key, format!("expected at most {EVENTS_MAX}")))
+    }
+
+    /// The list of commands under `key`; empty where it is missing.
+    fn commands(&self, key: &str) -> Read<Entries<String>> {
+        self.or(key, Vec::new(), Self::items)?.iter().map(|command| command.as_text().map(entry)).collect()
+    }
+
+    fn unknown_event<T>(&self) -> Read<T> {
+        Err(self.field("type", "a text")?.not("a message, a timer or a request of this protocol"))
+    }
+}
+
+/// The numbers of a case's servers, by their replicas.
+struct Servers(Vec<u64>);
+
+impl Servers {
+    fn of(numbers: &[Given], place: &Given) -> Read<Self> {
+        let mut numbers = numbers.iter().map(Given::as_count).collect::<Read<Vec<_>>>()?;
+        numbers.sort_unstable();
+        numbers.dedup();
+        match (1..REPLICAS_MAX).contains(&numbers.len()) {
+            true => Ok(Self(numbers)),
+            false => Err(place.problem(format!("expected 1 to {} servers", REPLICAS_MAX - 1))),
+        }
+    }
+
+    fn voters(case: &Given) -> Read<Self> {
+        Self::of(&case.list("voters")?, &case.field("voters", "a list")?)
+    }
+
+    fn all(&self) -> ReplicaSet {
+        ReplicaSet::first(self.0.len())
+    }
+
+    fn find(&self, number: u64) -> Option<ReplicaId> {
+        self.0.iter().position(|known| *known == number).map(|place| ReplicaId(place as u8))
+    }
+
+    fn id(&self, number: &Given) -> Read<ReplicaId> {
+        self.find(number.as_count()?).ok_or_else(|| number.not("one of the servers"))
+    }
+
+    fn at(&self, given: &Given, key: &str) -> Read<ReplicaId> {
+        self.id(&given.field(key, "a server")?)
+    }
+
+    fn set(&self, given: &Given, key: &str) -> Read<ReplicaSet> {
+        given.or(key, Vec::new(), Given::items)?.iter().map(|number| self.id(number)).collect()
+    }
+
+    fn number(&self, id: ReplicaId) -> u64 {
+        self.0[id.index()]
+    }
+
+    fn as_ballot(&self, ballot: &Given) -> Read<Ballot> {
+        let [round, server] = ballot.as_pair("a round and a server")?;
+        Ok(Ballot::new(round.as_whole(1, NUMBER_MAX)? as u64, self.id(&server)?))
+    }
+
+    fn ballot(&self, given: &Given, key: &str) -> Read<Ballot> {
+        self.as_ballot(&given.field(key, "a ballot")?)
+    }
+
+    fn shown(&self, ballot: Ballot) -> Value {
+        json!((ballot != Ballot::NONE).then(|| [ballot.round(), self.number(ballot.owner())]))
+    }
+
+    /// A message with its receiver.
+    fn addressed(&self, to: ReplicaId, mut message: Value) -> Value {
+        message["to"] = self.number(to).into();
+        message
+    }
+}
+
+/// A replica with its disk, and the effects of its last step.
+struct Server<P: Protocol> {
+    replica: P,
+    boot: Boot<P>,
+    effects: Vec<Effect<P>>,
+}
+
+impl<P: Protocol<Command = String>> Server<P> {
+    fn new(id: ReplicaId, servers: &Servers, params: P::Params, storage: P::Storage) -> Self {
+        Self::start(Boot { id, params, membership: Membership::of(servers.all()), storage })
+    }
+
+    fn start(boot: Boot<P>) -> Self {
+        let mut out = Outbox::without_notes();
+        let mut server = Self { replica: P::start(boot.clone(), &mut out), boot, effects: Vec::new() };
+        server.keep(out);
+        server
+    }
+
+    fn restart(&mut self) {
+        *self = Self::start(self.boot.clone());
+    }
+
+    fn step(&mut self, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
+        let mut out = Outbox::without_notes();
+        handler(&mut self.replica, &mut out);
+        self.keep(out);
+    }
+
+    fn keep(&mut self, out: Outbox<P>) {
+        self.effects = out.into_effects();
+        for effect in &self.effects {
+            if let Effect::Persist(write) = effect {
+                P::write(&mut self.boot.storage, write.clone());
+            }
+        }
+    }
+
+    fn receive(&mut self, message: P::Message, from: ReplicaId) {
+        self.step(|replica, out| replica.on_message(from, message, out));
+    }
+
+    fn fire(&mut self, timer: P::Timer) {
+        self.step(|replica, out| replica.on_timer(timer, out));
+    }
+
+    fn ask(&mut self, request: Request<String, P::Snapshot>) {
+        self.step(|replica, out| replica.on_request(request, out));
+    }
+
+    fn propose(&mut self, command: &str, stamp: Stamp) {
+        self.ask(Request::Propose(Proposal { id: RequestId(0), stamp, command: command.to_owned() }));
+    }
+
+    fn sent(&self) -> impl Iterator<Item = (ReplicaId, &P::Message)> {
+        self.effects.iter().filter_map(|effect| match effect {
+            Effect::Send { to, message } => Some((*to, message)),
+            _ => None,
+        })
+    }
+
+    /// The messages of the last step. Cases have a message for each entry, where a replica may send several in one.
+    fn sends(&self, servers: &Servers, show: impl Fn(&P::Message) -> Vec<Value>) -> Vec<Value> {
+        self.sent()
+            .flat_map(|(to, message)| show(message).into_iter().map(move |one| servers.addressed(to, one)))
+            .collect()
+    }
+
+    /// The entries that the last step applied.
+    fn applied(&self) -> impl Iterator<Item = (u64, &Entry<String>)> {
+        let runs = self.effects.iter().filter_map(|effect| match effect {
+            Effect::Apply { first, entries } => Some((first.0..).zip(entries.iter())),
+            _ => None,
+        });
+        runs.flatten()
+    }
+}
+
+fn entry(command: &str) -> Entry<String> {
+    Entry { term: Term(0), payload: Payload::Command { stamp: Stamp::default(), command: command.to_owned() } }
+}
+
+fn command(entry: &Entry<String>) -> &str {
+    match &entry.payload {
+        Payload::Command { command, .. } => command,
+        _ => NOOP,
+    }
+}
+
+fn commands(log: &Suffix<String, ()>) -> Vec<&str> {
+    log.entries.iter().map(command).collect()
+}
+
+fn suffix(previous: Index, entries: Entries<String>) -> Box<Suffix<String, ()>> {
+    Box::new(Suffix { checkpoint: None, previous, entries })
+}
+
+fn journal(entries: Entries<String>) -> Journal<String, ()> {
+    let mut journal = Journal::default();
+    journal.edit(Edit::Append(entries));
+    journal
+}
+
+fn word_of<T: PartialEq>(words: &[(&'static str, T)], value: &T) -> &'static str {
+    words.iter().find(|(_, known)| known == value).map_or("", |(word, _)| word)
+}
+
+fn answer(fields: &Value) -> Answer {
+    let fields = fields.as_object().into_iter().flatten();
+    Answer::Map(fields.map(|(key, value)| (key.clone(), Answer::Given(value.clone()))).collect())
+}

@@ -1,0 +1,136 @@
+//! `multi_paxos/vectors`.
+
+use super::paxos::proposal;
+use super::{Answer, Given, Read, Server, Servers, answer, command, entry, suffix, word_of};
+use serde_json::{Value, json};
+use switchyard_consensus::multi_paxos::{Accepted, Message, MultiPaxos, Params, Report, Storage, Timer, Write};
+use switchyard_consensus::{Ballot, Checkpoint, Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
+
+const ROLES: [(&str, Role); 3] =
+    [("follower", Role::Follower), ("candidate", Role::Candidate), ("leader", Role::Leader)];
+
+/// The most instances after those that are compacted: each hole takes room.
+const INSTANCES: u64 = 10_000;
+
+/// What reading a case takes.
+struct Case {
+    servers: Servers,
+    /// The highest instance that it may name.
+    most: u64,
+}
+
+pub(crate) fn vector(case: &Given) -> Read<Answer> {
+    let given = case.field("given", "an object")?;
+    let compacted = Index(given.count_or("compacted", 0)?);
+    let reader = Case { servers: Servers::voters(case)?, most: compacted.0 + INSTANCES };
+    let servers = &reader.servers;
+    let mut disk = Storage::default();
+    disk.write(Write::Promise(given.or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
+    disk.write(Write::Compact(Checkpoint { index: compacted, term: Term(0), state: () }));
+    for (index, ballot, entry) in reader.accepted(&given)? {
+        disk.write(Write::Accept(ballot, index, Entries::one(entry)));
+    }
+    let mut server = Server::<MultiPaxos<_, _>>::new(servers.at(case, "self")?, servers, Params::default(), disk);
+    for (index, value) in reader.instances(&given, "chosen")? {
+        server.replica.state.learn(index, entry(value.as_text()?));
+    }
+    let role = given.word("role", &ROLES)?;
+    server.step(|replica, out| replica.assume(role, out));
+    for event in case.events("when")? {
+        match event.text("type")? {
+            "ElectionTimeout" => server.fire(Timer::Failure),
+            "HeartbeatTimeout" => server.fire(Timer::Heartbeat),
+            "ClientRequest" => server.propose(event.text("value")?, Stamp::default()),
+            "Restart" => server.restart(),
+            "Values" => {
+                server.effects.clear();
+                for (index, value) in reader.instances(&event, "values")? {
+                    let values = suffix(index.previous(), Entries::one(entry(value.as_text()?)));
+                    server.receive(Message::Values(values), servers.at(&event, "from")?);
+                }
+            }
+            _ => server.receive(reader.message(&event)?, servers.at(&event, "from")?),
+        }
+    }
+    let (status, disk) = (server.replica.status(), &server.boot.storage);
+    let chosen = server.replica.state.from(Index::ZERO).filter(|(_, instance)| instance.chosen);
+    Ok(answer(&json!({
+        "role": word_of(&ROLES, &status.role),
+        "promised": servers.shown(disk.promised),
+        "accepted": reader.proposals(disk.from(Index::ZERO).map(|(index, it)| (index, it.ballot, it.entry))),
+        "chosen": chosen.map(|(index, it)| (index.to_string(), command(it.entry))).collect::<Value>(),
+        "commit": status.commit,
+        "sends": server.sends(servers, |message| reader.shown(message)),
+    })))
+}
+
+impl Case {
+    fn instances<'a>(&self, given: &Given<'a>, key: &str) -> Read<Vec<(Index, Given<'a>)>> {
+        let instance = |(key, value): (String, Given<'a>)| match key.parse() {
+            Ok(index) if (1..=self.most).contains(&index) => Ok((Index(index), value)),
+            _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.most))),
+        };
+        given.or(key, Vec::new(), Given::fields)?.into_iter().map(instance).collect()
+    }
+
+    fn accepted(&self, given: &Given) -> Read<Vec<Accepted<String>>> {
+        let one =
+            |(index, it): (Index, Given)| Ok((index, self.servers.ballot(&it, "ballot")?, entry(it.text("value")?)));
+        self.instances(given, "accepted")?.into_iter().map(one).collect()
+    }
+
+    fn message(&self, event: &Given) -> Read<Message<String, ()>> {
+        let ballot = self.servers.ballot(event, "ballot");
+        let instance = || event.whole("instance", 1, self.most as i64).map(|index| Index(index as u64));
+        Ok(match event.text("type")? {
+            "Prepare" => Message::Prepare { ballot: ballot?, first: event.index("first")? },
+            "Promise" => {
+                let report = Box::new(Report { checkpoint: None, accepted: self.accepted(event)? });
+                Message::Promise { ballot: ballot?, report }
+            }
+            "Accept" => {
+                let entries = Entries::one(entry(event.text("value")?));
+                Message::Accept { ballot: ballot?, first: instance()?, entries, commit: Index::ZERO }
+            }
+            "Accepted" => Message::Accepted { ballot: ballot?, first: instance()?, last: instance()? },
+            "Commit" => Message::Commit { ballot: ballot?, commit: event.index("commit")? },
+            "Learn" => Message::Learn { first: event.index("first")? },
+            "Nack" => Message::Nack { ballot: ballot?, promised: self.servers.ballot(event, "promised")? },
+            _ => return event.unknown_event(),
+        })
+    }
+
+    fn proposals<'a>(&self, accepted: impl Iterator<Item = (Index, Ballot, &'a Entry<String>)>) -> Value {
+        let shown = |ballot, entry| proposal(&self.servers, Some((ballot, command(entry))));
+        accepted.map(|(index, ballot, entry)| (index.to_string(), shown(ballot, entry))).collect()
+    }
+
+    fn shown(&self, message: &Message<String, ()>) -> Vec<Value> {
+        let show = |ballot: &Ballot| self.servers.shown(*ballot);
+        vec![match message {
+            Message::Prepare { ballot, first } => json!({"type": "Prepare", "ballot": show(ballot), "first": first}),
+            Message::Promise { ballot, report } => {
+                let accepted =
+                    self.proposals(report.accepted.iter().map(|(index, ballot, entry)| (*index, *ballot, entry)));
+                json!({"type": "Promise", "ballot": show(ballot), "accepted": accepted})
+            }
+            Message::Accept { ballot, first, entries, .. } => {
+                let one =
+                    |(at, value)| json!({"type": "Accept", "ballot": show(ballot), "instance": at, "value": value});
+                return (first.0..).zip(entries.iter().map(command)).map(one).collect();
+            }
+            Message::Accepted { ballot, first, .. } => {
+                json!({"type": "Accepted", "ballot": show(ballot), "instance": first})
+            }
+            Message::Commit { ballot, commit } => json!({"type": "Commit", "ballot": show(ballot), "commit": commit}),
+            Message::Learn { first } => json!({"type": "Learn", "first": first}),
+            Message::Values(values) => {
+                let instances = (values.previous.next().0..).map(|index| index.to_string());
+                json!({"type": "Values", "values": instances.zip(values.entries.iter().map(command)).collect::<Value>()})
+            }
+            Message::Nack { ballot, promised } => {
+                json!({"type": "Nack", "ballot": show(ballot), "promised": show(promised)})
+            }
+        }]
+    }
+}

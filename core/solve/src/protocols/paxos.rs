@@ -1,0 +1,77 @@
+//! `paxos/vectors`: one decree.
+
+use super::{Answer, Given, Read, Servers, answer};
+use serde_json::{Value, json};
+use switchyard_consensus::Ballot;
+use switchyard_consensus::group::Group;
+use switchyard_consensus::paxos::decree::{Decree, Step};
+use switchyard_consensus::paxos::{Acceptor, Synod};
+
+pub(crate) fn vector(case: &Given) -> Read<Answer> {
+    let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
+    let group = Group { id: servers.at(case, "self")?, all: servers.all() };
+    let promised = given.or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
+    let mut disk = Acceptor { promised, accepted: accepted(&servers, &given)? };
+    let mut decree = Decree::new(group, None, disk.clone());
+    decree.chosen = given.or("chosen", None, |value| value.as_text().map(Some))?;
+    let mut sends = Vec::new();
+    for event in case.events("when")? {
+        let mut steps = Vec::new();
+        match event.text("type")? {
+            "Propose" => decree.propose(event.text("value")?, &mut steps),
+            "RetryTimeout" => decree.retry(&mut steps),
+            "Restart" => decree = Decree::new(group, None, disk.clone()),
+            _ => {
+                let message = message(&servers, &event)?;
+                decree.on_message(servers.at(&event, "from")?, message, &mut steps);
+            }
+        }
+        sends.clear();
+        for step in steps {
+            match step {
+                Step::Persist(acceptor) => disk = acceptor,
+                Step::Send(to, message) => {
+                    sends.extend(to.iter().map(|to| servers.addressed(to, shown(&servers, &message))))
+                }
+                Step::Note(_) | Step::BackOff => {}
+            }
+        }
+    }
+    let (promised, accepted) = (servers.shown(disk.promised), proposal(&servers, disk.accepted));
+    Ok(answer(&json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends})))
+}
+
+fn accepted<'a>(servers: &Servers, given: &Given<'a>) -> Read<Option<(Ballot, &'a str)>> {
+    given.or("accepted", None, |accepted| Ok(Some((servers.ballot(accepted, "ballot")?, accepted.text("value")?))))
+}
+
+fn message<'a>(servers: &Servers, event: &Given<'a>) -> Read<Synod<&'a str>> {
+    let ballot = servers.ballot(event, "ballot");
+    Ok(match event.text("type")? {
+        "Prepare" => Synod::Prepare { ballot: ballot? },
+        "Promise" => Synod::Promise { ballot: ballot?, accepted: accepted(servers, event)? },
+        "Accept" => Synod::Accept { ballot: ballot?, value: event.text("value")? },
+        "Accepted" => Synod::Accepted { ballot: ballot? },
+        "Chosen" => Synod::Chosen { value: event.text("value")? },
+        "Nack" => Synod::Nack { ballot: ballot?, promised: servers.ballot(event, "promised")? },
+        _ => return event.unknown_event(),
+    })
+}
+
+pub(super) fn proposal(servers: &Servers, accepted: Option<(Ballot, &str)>) -> Value {
+    accepted.map_or(Value::Null, |(ballot, value)| json!({"ballot": servers.shown(ballot), "value": value}))
+}
+
+fn shown(servers: &Servers, message: &Synod<&str>) -> Value {
+    let show = |ballot| servers.shown(ballot);
+    match *message {
+        Synod::Prepare { ballot } => json!({"type": "Prepare", "ballot": show(ballot)}),
+        Synod::Promise { ballot, accepted } => {
+            json!({"type": "Promise", "ballot": show(ballot), "accepted": proposal(servers, accepted)})
+        }
+        Synod::Accept { ballot, value } => json!({"type": "Accept", "ballot": show(ballot), "value": value}),
+        Synod::Accepted { ballot } => json!({"type": "Accepted", "ballot": show(ballot)}),
+        Synod::Chosen { value } => json!({"type": "Chosen", "value": value}),
+        Synod::Nack { ballot, promised } => json!({"type": "Nack", "ballot": show(ballot), "promised": show(promised)}),
+    }
+}

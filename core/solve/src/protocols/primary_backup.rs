@@ -1,0 +1,230 @@
+//! `primary_backup/vectors` and `primary_backup/lease`.
+//!
+//! Cases speak of clocks and a replica of timers, so the host here keeps the timers that end something and lets them fire as
+//! `now` passes. One millisecond of a case is one tick of a [`Duration`].
+
+use super::{Answer, Given, NUMBER_MAX, Read, Server, Servers, answer, command, commands, entry, journal, suffix};
+use crate::answer::numbers;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::primary_backup::{Durable, Message, Params, PrimaryBackup, Timer, View};
+use switchyard_consensus::{Effect, Entries, Index, Request, RequestId, Response, Stamp, Term};
+
+/// The largest error of a clock, in millionths.
+const DRIFT_MAX: i64 = 999_999;
+
+pub(crate) fn lease(case: &Given) -> Read<Answer> {
+    let lease = Duration(case.whole("leaseMs", 1, NUMBER_MAX)? as u64);
+    let hold = Params { lease, drift_ppm: case.whole("driftPpm", 0, DRIFT_MAX)? as u32, ..Params::default() }.hold();
+    let real = |span: Duration, clock| {
+        case.whole(clock, -DRIFT_MAX, NUMBER_MAX).map(|ppm| span.0 as f64 * 1e6 / (1e6 + ppm as f64))
+    };
+    let overlap = real(hold, "holderPpm")? - real(lease, "servicePpm")?;
+    Ok(numbers([("holdMs", hold.0 as f64), ("overlapMs", overlap.max(0.0))]))
+}
+
+struct Host {
+    servers: Servers,
+    server: Server<PrimaryBackup<String, ()>>,
+    now: u64,
+    /// When each timer was due, or will be.
+    due: BTreeMap<Timer, u64>,
+    /// The numbers of pings, by when they were sent.
+    pings: BTreeMap<u64, u64>,
+    /// The places of writes that wait for their answer.
+    open: Vec<u64>,
+}
+
+pub(crate) fn vector(case: &Given) -> Read<Answer> {
+    let mut host = Host::new(case)?;
+    let mut responds = Vec::new();
+    for event in case.events("when")? {
+        host.step(&event)?;
+        responds = host.responds();
+    }
+    let Host { servers, server, due, .. } = &host;
+    let (Durable { view, complete, .. }, id) = (server.boot.storage.0, server.boot.id);
+    let sends = server.sends(servers, |message| host.shown(message));
+    let mut shown = json!({"view": host.shown_view(view), "sends": sends, "responds": responds});
+    let (role, lease) = if servers.number(id) == 0 {
+        let heard =
+            |id| Some((servers.number(id).to_string(), due.get(&Timer::Silent(id))? - server.boot.params.lease.0));
+        shown["acked"] = json!(view.primary.is_some() && complete == view.number);
+        shown["lastPing"] = servers.all().iter().filter_map(heard).collect();
+        ("service", Timer::Lease)
+    } else {
+        shown["log"] = json!(commands(&server.replica.log.after(Index::ZERO)));
+        shown["commit"] = json!(server.replica.log.commit());
+        let other = if view.backups.contains(id) { "backup" } else { "spare" };
+        (if view.primary == Some(id) { "primary" } else { other }, Timer::Hold(server.replica.lease.granted))
+    };
+    shown["role"] = json!(role);
+    shown["leaseUntil"] = json!(due.get(&lease).unwrap_or(&0));
+    Ok(answer(&shown))
+}
+
+fn view(servers: &Servers, given: &Given) -> Read<View> {
+    given.or("view", View::default(), |view| {
+        let (primary, backups) = (Some(servers.at(view, "primary")?), servers.set(view, "backups")?);
+        Ok(View { number: Term(view.count("number")?), primary, backups })
+    })
+}
+
+impl Host {
+    fn new(case: &Given) -> Read<Self> {
+        let (mut servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
+        // Server 0 is the service, which is the last replica.
+        servers.0.retain(|number| *number != 0);
+        servers.0.push(0);
+        let option =
+            |key, default, most| case.or("options", default, |all| all.or(key, default, |it| it.as_whole(0, most)));
+        let params = Params {
+            lease: Duration(option("leaseMs", 100, NUMBER_MAX)? as u64),
+            drift_ppm: option("driftPpm", 0, DRIFT_MAX)? as u32,
+            backups: option("backups", 1, 15)? as u8,
+            ..Params::default()
+        };
+        let (id, view) = (servers.at(case, "self")?, view(&servers, &given)?);
+        let is_service = servers.number(id) == 0;
+        let is_complete =
+            if is_service { given.or("acked", false, Given::as_flag)? } else { view.members().contains(id) };
+        let durable = Durable { view, complete: if is_complete { view.number } else { Term(0) }, starts: 0 };
+        let server = Server::new(id, &servers, params, (durable, journal(given.commands("log")?)));
+        let mut host = Self { servers, server, now: 0, due: BTreeMap::new(), pings: BTreeMap::new(), open: Vec::new() };
+        let (commit, lease_until) = (Index(given.count_or("commit", 0)?), given.count_or("leaseUntil", 0)?);
+        if !is_service {
+            host.server.fire(Timer::Ping);
+            host.server.replica.assume_lease();
+        }
+        host.server.step(|replica, out| _ = replica.log.execute(commit, out));
+        let replica = &mut host.server.replica;
+        if view.primary == Some(id) {
+            host.open.extend(commit.next().0..=replica.log.last().0);
+        }
+        host.due.insert(if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted) }, lease_until);
+        for (number, when) in given.or("lastPing", Vec::new(), Given::fields)? {
+            let known = number.parse().ok().and_then(|number| host.servers.find(number));
+            let id = known.ok_or_else(|| when.problem("expected one of the servers as the key"))?;
+            replica.service.alive = replica.service.alive.with(id);
+            host.due.insert(Timer::Silent(id), when.as_count()? + params.lease.0);
+        }
+        Ok(host)
+    }
+
+    /// Takes note of the timers that the last step set, at `now`.
+    fn keep_timers(&mut self, now: u64) {
+        for effect in &self.server.effects {
+            if let Effect::SetTimer { timer: timer @ (Timer::Hold(_) | Timer::Lease | Timer::Silent(_)), min, .. } =
+                *effect
+            {
+                self.due.insert(timer, now + min.0);
+            }
+        }
+    }
+
+    fn ping(&mut self, now: u64) {
+        self.server.fire(Timer::Ping);
+        self.keep_timers(now);
+        self.pings.insert(now, self.server.replica.lease.sent);
+    }
+
+    fn step(&mut self, event: &Given) -> Read<()> {
+        let kind = event.text("type")?;
+        // A case may leave out the ping that an answer belongs to. An answer older than the running lease adds nothing to it.
+        if kind == "View" {
+            let sent = event.count("sent")?;
+            let running = self.due.get(&Timer::Hold(self.server.replica.lease.granted));
+            if !self.pings.contains_key(&sent) && running <= Some(&(sent + self.server.boot.params.hold().0)) {
+                self.ping(sent);
+            }
+        }
+        self.now = event.count_or("now", self.now)?;
+        for (timer, _) in self.due.iter().filter(|(_, due)| **due <= self.now) {
+            self.server.fire(*timer);
+        }
+        match kind {
+            "Tick" => self.server.fire(Timer::Tick),
+            "PingTimeout" => self.ping(self.now),
+            "Request" => self.server.propose(event.text("op")?, Stamp::default()),
+            "Read" => self.server.ask(Request::Read(RequestId(0))),
+            "Restart" => {
+                (self.due, self.open) = Default::default();
+                self.server.restart();
+            }
+            _ => self.server.receive(self.message(event)?, self.servers.at(event, "from")?),
+        }
+        self.keep_timers(self.now);
+        Ok(())
+    }
+
+    fn responds(&mut self) -> Vec<Value> {
+        let mut responds = Vec::new();
+        for effect in &self.server.effects {
+            match effect {
+                Effect::Respond(Response::Proposed { index, .. }) => self.open.push(index.0),
+                Effect::Respond(Response::ReadAt { index, .. }) => {
+                    responds.push(json!({"type": "Value", "commit": index}))
+                }
+                Effect::Respond(_) => responds.push(json!({"type": "Refused"})),
+                _ => {}
+            }
+        }
+        if self.server.boot.storage.0.view.primary != Some(self.server.boot.id) {
+            self.open.clear();
+        }
+        let done = self.server.applied().filter(|(index, _)| self.open.contains(index));
+        responds.extend(done.map(|(index, _)| json!({"type": "Done", "index": index})));
+        responds
+    }
+
+    fn message(&self, event: &Given) -> Read<Message<String, ()>> {
+        let number = event.count("view").map(Term);
+        Ok(match event.text("type")? {
+            "Ping" => Message::Ping { view: number?, ping: event.count("sent")? },
+            "View" => Message::View {
+                view: view(&self.servers, event)?,
+                lease: event.or("lease", false, Given::as_flag)?,
+                ping: self.pings.get(&event.count("sent")?).copied().unwrap_or(0),
+            },
+            "Sync" => {
+                let log = suffix(Index::ZERO, event.commands("log")?);
+                Message::Sync { view: view(&self.servers, event)?, log, commit: event.index("commit")? }
+            }
+            "Synced" => Message::Synced { view: number? },
+            "Replicate" => {
+                let entries = Entries::one(entry(event.text("op")?));
+                Message::Replicate { view: number?, first: event.index("index")?, entries, commit: Index::ZERO }
+            }
+            "Replicated" => Message::Replicated { view: number?, index: event.index("index")? },
+            "Stale" => Message::Stale { view: number? },
+            _ => return event.unknown_event(),
+        })
+    }
+
+    fn shown_view(&self, view: View) -> Value {
+        let number = |id: ReplicaId| self.servers.number(id);
+        let backups: Vec<_> = view.backups.iter().map(number).collect();
+        view.primary.map_or(Value::Null, |id| json!({"number": view.number, "primary": number(id), "backups": backups}))
+    }
+
+    fn shown(&self, message: &Message<String, ()>) -> Vec<Value> {
+        vec![match message {
+            Message::Ping { view, .. } => json!({"type": "Ping", "view": view, "sent": self.now}),
+            Message::View { view, lease, ping } => {
+                json!({"type": "View", "view": self.shown_view(*view), "lease": lease, "sent": ping})
+            }
+            Message::Sync { view, log, commit } => {
+                json!({"type": "Sync", "view": self.shown_view(*view), "log": commands(log), "commit": commit})
+            }
+            Message::Synced { view } => json!({"type": "Synced", "view": view}),
+            Message::Replicate { view, first, entries, .. } => {
+                let one = |(index, op)| json!({"type": "Replicate", "view": view, "index": index, "op": op});
+                return (first.0..).zip(entries.iter().map(command)).map(one).collect();
+            }
+            Message::Replicated { view, index } => json!({"type": "Replicated", "view": view, "index": index}),
+            Message::Stale { view } => json!({"type": "Stale", "view": view}),
+        }]
+    }
+}

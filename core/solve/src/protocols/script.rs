@@ -1,0 +1,100 @@
+//! `consensus/scripts`: who leads with whom, which command reaches whom, and what is committed in the end.
+
+use super::{Answer, Given, Read, Server, Servers, answer};
+use serde_json::json;
+use std::collections::{BTreeMap, VecDeque};
+use switchyard_base::ids::ReplicaId;
+use switchyard_consensus::multi_paxos::{self, MultiPaxos};
+use switchyard_consensus::raft::{self, Raft};
+use switchyard_consensus::vr::{self, Vr};
+use switchyard_consensus::zab::{self, Zab};
+use switchyard_consensus::{CONTROL_NODES, Protocol, ReplicaSet, Request, Role, Stamp, Status};
+
+/// Servers without timers, and the messages between them.
+pub(super) struct Cluster<P: Protocol> {
+    pub servers: Vec<Server<P>>,
+    messages: VecDeque<(ReplicaId, ReplicaId, P::Message)>,
+    committed: BTreeMap<u64, String>,
+}
+
+impl<P: Protocol<Command = String>> Cluster<P> {
+    pub fn new(servers: &Servers, params: P::Params) -> Self {
+        let servers = servers.all().iter().map(|id| Server::new(id, servers, params, P::Storage::default())).collect();
+        Self { servers, messages: VecDeque::new(), committed: BTreeMap::new() }
+    }
+
+    pub fn status(&self, id: ReplicaId) -> Status {
+        self.servers[id.index()].replica.status()
+    }
+
+    pub fn act(&mut self, id: ReplicaId, step: impl FnOnce(&mut Server<P>)) {
+        let server = &mut self.servers[id.index()];
+        step(server);
+        self.messages.extend(server.sent().map(|(to, message)| (id, to, message.clone())));
+        for (index, entry) in server.applied() {
+            if let Some(command) = entry.command() {
+                self.committed.insert(index, command.clone());
+            }
+        }
+    }
+
+    /// Delivers messages among these servers, and loses all others, until none is left.
+    pub fn flow(&mut self, among: ReplicaSet) {
+        while let Some((from, to, message)) = self.messages.pop_front() {
+            if among.contains(from) && among.contains(to) {
+                self.act(to, |server| server.receive(message, from));
+            }
+        }
+    }
+
+    /// Campaigns until the server leads, or has failed although none of the others was in a later period.
+    fn lead(&mut self, id: ReplicaId, with: ReplicaSet, resign: Resign<P>) -> bool {
+        loop {
+            let before = self.status(id);
+            let is_behind = with.iter().any(|other| self.status(other).term > before.term);
+            if before.role == Role::Leader {
+                resign(&mut self.servers[id.index()], is_behind);
+            }
+            self.act(id, |server| server.ask(Request::Campaign));
+            self.flow(with);
+            let after = self.status(id);
+            if after.role == Role::Leader || !is_behind || after.term == before.term {
+                return after.role == Role::Leader;
+            }
+        }
+    }
+}
+
+/// Ends a leadership, so that the server can campaign anew. It is told whether a later period has begun.
+type Resign<P> = fn(&mut Server<P>, bool);
+
+pub(crate) fn solve(case: &Given) -> Read<Answer> {
+    match case.text("protocol")? {
+        "raft" => run::<Raft<_, ()>>(case, raft::Params::paper(), |server, _| server.restart()),
+        "multi_paxos" => run::<MultiPaxos<_, ()>>(case, multi_paxos::Params::default(), |server, _| server.restart()),
+        "zab" => run::<Zab<_, ()>>(case, zab::Params::default(), |server, _| server.restart()),
+        "vr" => run::<Vr<_, ()>>(case, vr::Params::default(), |server, is_behind| {
+            if is_behind {
+                server.fire(vr::Timer::Failure);
+            }
+        }),
+        _ => Err(case.field("protocol", "a text")?.not("one of raft, multi_paxos, zab, vr")),
+    }
+}
+
+fn run<P: Protocol<Command = String>>(case: &Given, params: P::Params, resign: Resign<P>) -> Read<Answer> {
+    let servers = Servers((1..=case.whole("servers", 1, CONTROL_NODES)? as u64).collect());
+    let mut cluster = Cluster::new(&servers, params);
+    let mut elected = Vec::new();
+    for step in case.events("steps")? {
+        if step.optional("lead")?.is_some() {
+            let id = servers.at(&step, "lead")?;
+            elected.push(cluster.lead(id, servers.set(&step, "with")?.with(id), resign));
+        } else {
+            let (command, id) = (step.text("propose")?, servers.at(&step, "by")?);
+            cluster.act(id, |server| server.propose(command, Stamp::default()));
+            cluster.flow(servers.set(&step, "reaches")?.with(id));
+        }
+    }
+    Ok(answer(&json!({"elected": elected, "committed": cluster.committed.values().collect::<Vec<_>>()})))
+}

@@ -1,0 +1,154 @@
+//! `zab/vectors` and `zab/election`. The command of a transaction is its zxid, as JSON.
+
+use super::script::Cluster;
+use super::{Answer, Given, Read, Server, Servers, answer, command, entry, journal, suffix, word_of};
+use serde_json::{Value, json};
+use switchyard_consensus::zab::{History, Message, Params, Phase, Storage, Timer, Zab, Zxid};
+use switchyard_consensus::{Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
+
+const PHASES: [(&str, Phase); 4] = [
+    ("election", Phase::Election),
+    ("discovery", Phase::Discovery),
+    ("synchronization", Phase::Synchronization),
+    ("broadcast", Phase::Broadcast),
+];
+/// Whether the server's leader is the server itself.
+const ROLES: [(&str, Option<bool>); 3] = [("looking", None), ("following", Some(false)), ("leading", Some(true))];
+
+pub(crate) fn vector(case: &Given) -> Read<Answer> {
+    let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
+    let (id, History { log, last }) = (servers.at(case, "self")?, history(&given)?);
+    let disk = Storage {
+        accepted_epoch: Term(given.count_or("acceptedEpoch", 0)?),
+        current_epoch: Term(given.count_or("currentEpoch", 0)?),
+        history: journal(log.entries),
+        last_zxid: last,
+    };
+    let mut server = Server::<Zab<_, _>>::new(id, &servers, Params::default(), disk);
+    let leader = given.word("role", &ROLES)?.map(|leads| if leads { Ok(id) } else { servers.at(&given, "leader") });
+    let (phase, commit) = (given.word("phase", &PHASES)?, Index(given.count_or("commit", 0)?));
+    server.replica.assume(leader.transpose()?, phase, commit, servers.set(&given, "followers")?);
+    // A case's AckNewLeader does not say which history it means: it is the one that the follower was sent.
+    let mut offered = vec![Index::ZERO; servers.0.len()];
+    for event in case.events("when")? {
+        match event.text("type")? {
+            "ClientRequest" => {
+                let next = server.boot.storage.last_zxid.plus(server.boot.storage.current_epoch, 1);
+                server.propose(&pair(next).to_string(), Stamp::default());
+            }
+            "LeaderTimeout" => server.fire(Timer::Failure),
+            // The first count may still find followers that earlier events came from.
+            "FollowersTimeout" => server.step(|replica, out| (0..2).for_each(|_| replica.on_timer(Timer::Quorum, out))),
+            "Restart" => server.restart(),
+            _ => {
+                let from = servers.at(&event, "from");
+                let offered = from.as_ref().map_or(Index::ZERO, |from| offered[from.index()]);
+                server.receive(message(&event, offered)?, from?);
+            }
+        }
+        for (to, message) in server.sent() {
+            if let Message::NewLeader { history, .. } = message {
+                offered[to.index()] = history.log.last();
+            }
+        }
+    }
+    let (status, disk) = (server.replica.status(), &server.boot.storage);
+    Ok(answer(&json!({
+        "role": word_of(&ROLES, &status.leader.map(|leader| leader == id)),
+        "phase": word_of(&PHASES, &server.replica.phase),
+        "leader": status.leader.map(|leader| servers.number(leader)),
+        "acceptedEpoch": disk.accepted_epoch,
+        "currentEpoch": disk.current_epoch,
+        "history": zxids(disk.history.log.iter()),
+        "commit": status.commit,
+        "sends": server.sends(&servers, |message| shown(message, server.applied().map(|(_, entry)| entry))),
+    })))
+}
+
+pub(crate) fn election(case: &Given) -> Read<Answer> {
+    let list = case.list("servers")?;
+    let numbers = list.iter().map(|server| server.field("id", "a server")).collect::<Read<Vec<_>>>()?;
+    let servers = Servers::of(&numbers, &case.field("servers", "a list")?)?;
+    let mut cluster = Cluster::<Zab<_, ()>>::new(&servers, Params::default());
+    for given in &list {
+        let (id, epoch) = (servers.at(given, "id")?, Term(given.count("currentEpoch")?));
+        let last_zxid = given.or("lastZxid", Zxid::default(), zxid)?;
+        let disk = Storage { accepted_epoch: epoch, current_epoch: epoch, last_zxid, ..Storage::default() };
+        cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);
+    }
+    for timer in [Timer::Failure, Timer::Settle] {
+        servers.all().iter().for_each(|id| cluster.act(id, |server| server.fire(timer)));
+        cluster.flow(servers.all());
+    }
+    let leader = servers.all().iter().find(|id| cluster.status(*id).role == Role::Leader);
+    Ok(answer(&json!({"leader": leader.map(|id| servers.number(id))})))
+}
+
+fn zxid(given: &Given) -> Read<Zxid> {
+    let [epoch, counter] = given.as_pair("an epoch and a counter")?;
+    Ok(Zxid { epoch: Term(epoch.as_count()?), counter: counter.as_count()? })
+}
+
+fn pair(zxid: Zxid) -> Value {
+    json!([zxid.epoch.0, zxid.counter])
+}
+
+fn transaction(zxid: Zxid) -> Entry<String> {
+    Entry { term: zxid.epoch, ..entry(&pair(zxid).to_string()) }
+}
+
+fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
+    entries.map(|entry| command(entry).parse().unwrap_or_default()).collect()
+}
+
+fn history(given: &Given) -> Read<History<String, ()>> {
+    let all = given.or("history", Vec::new(), Given::items)?.iter().map(zxid).collect::<Read<Vec<_>>>()?;
+    let last = all.last().copied().unwrap_or_default();
+    Ok(History { log: suffix(Index::ZERO, all.into_iter().map(transaction).collect()), last })
+}
+
+fn message(event: &Given, offered: Index) -> Read<Message<String, ()>> {
+    let epoch = event.count("epoch").map(Term);
+    let zxid = || zxid(&event.field("zxid", "an epoch and a counter")?);
+    Ok(match event.text("type")? {
+        "FollowerInfo" => Message::FollowerInfo { accepted_epoch: Term(event.count("acceptedEpoch")?) },
+        "NewEpoch" => Message::NewEpoch { epoch: epoch? },
+        "AckEpoch" => Message::AckEpoch {
+            epoch: epoch?,
+            current_epoch: Term(event.count("currentEpoch")?),
+            history: history(event)?,
+        },
+        "NewLeader" => Message::NewLeader { epoch: epoch?, history: history(event)? },
+        "AckNewLeader" => Message::AckNewLeader { epoch: epoch?, last: offered },
+        "CommitLeader" => Message::CommitLeader { epoch: epoch?, commit: event.index("commit")? },
+        "Propose" => Message::Propose { zxid: zxid()?, entries: Entries::one(transaction(zxid()?)) },
+        "Ack" => Message::Ack { zxid: zxid()? },
+        "Commit" => Message::Commit { zxid: zxid()? },
+        _ => return event.unknown_event(),
+    })
+}
+
+/// `delivered` is what the step committed.
+fn shown<'a>(message: &Message<String, ()>, delivered: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
+    let whole = |history: &History<String, ()>| zxids(history.log.entries.iter());
+    vec![match message {
+        Message::FollowerInfo { accepted_epoch } => json!({"type": "FollowerInfo", "acceptedEpoch": accepted_epoch}),
+        Message::NewEpoch { epoch } => json!({"type": "NewEpoch", "epoch": epoch}),
+        Message::AckEpoch { epoch, current_epoch, history } => {
+            json!({"type": "AckEpoch", "epoch": epoch, "currentEpoch": current_epoch, "history": whole(history)})
+        }
+        Message::NewLeader { epoch, history } => {
+            json!({"type": "NewLeader", "epoch": epoch, "history": whole(history)})
+        }
+        Message::AckNewLeader { epoch, .. } => json!({"type": "AckNewLeader", "epoch": epoch}),
+        Message::CommitLeader { epoch, commit } => json!({"type": "CommitLeader", "epoch": epoch, "commit": commit}),
+        Message::Propose { zxid, .. } => json!({"type": "Propose", "epoch": zxid.epoch, "zxid": pair(*zxid)}),
+        Message::Ack { zxid } => json!({"type": "Ack", "epoch": zxid.epoch, "zxid": pair(*zxid)}),
+        Message::Commit { zxid } => {
+            let one = |each| json!({"type": "Commit", "epoch": zxid.epoch, "zxid": each});
+            return zxids(delivered).into_iter().map(one).collect();
+        }
+        // Cases have no words for the election and for heartbeats.
+        _ => return Vec::new(),
+    }]
+}

@@ -1,0 +1,126 @@
+//! Exercises about retries, breakers, limits, detectors, availability, scaling and large jobs. Each drives a leaf, with the
+//! case's fields as its parameters. Cases count in milliseconds, leaves in microseconds.
+
+pub(super) mod retry;
+pub(super) mod guard;
+pub(super) mod gobreaker;
+pub(super) mod limit;
+pub(super) mod outlier;
+pub(super) mod detect;
+pub(super) mod formula;
+pub(super) mod scale;
+pub(super) mod batch;
+
+use super::{Answer, Given, Problem};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::{Family, ParamKind, Policy, Value};
+
+type Solved = Result<Answer, Problem>;
+
+/// The largest count of anything in a case.
+const MOST: u32 = 1_000_000;
+
+/// The policy `key` with parameters from fields. `names` has `field:parameter` for each, with `!` before one that must be there.
+fn policy<F: Family>(key: &str, given: Option<&Given>, names: &str) -> Result<Policy<F>, Problem> {
+    let mut policy = Policy::<F>::new(key).expect("exercises name policies of the table");
+    let Some(given) = given else { return Ok(policy) };
+    for (name, key) in names.split_whitespace().filter_map(|pair| pair.split_once(':')) {
+        let Some(param) = policy.entry().params.iter().find(|param| param.key == key) else { continue };
+        let field =
+            name.strip_prefix('!').map_or_else(|| given.optional(name), |name| given.field(name, "a number").map(Some));
+        let Some(field) = field? else { continue };
+        let value = match param.kind {
+            ParamKind::Duration { .. } => Value::Duration(field.as_millis()?),
+            ParamKind::Integer { min, max, .. } => Value::Integer(field.as_whole(min, max)?),
+            ParamKind::Choice { options, .. } => Value::Choice(field.as_one_of(options)?),
+            _ => Value::Real(field.as_number()?),
+        };
+        policy.set(key, value).map_err(|_| field.not(&param.kind.to_string()))?;
+    }
+    Ok(policy)
+}
+
+impl Given<'_> {
+    fn as_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
+        Some(self.as_number()?)
+            .filter(|it| (min..=max).contains(it))
+            .ok_or_else(|| self.not(&format!("a number from {min} to {max}")))
+    }
+
+    fn as_amount(&self) -> Result<f64, Problem> {
+        self.as_within(0.0, 1e12)
+    }
+
+    fn as_share(&self) -> Result<f64, Problem> {
+        self.as_within(0.0, 1.0)
+    }
+
+    fn as_quantity(&self) -> Result<u32, Problem> {
+        Ok(self.as_whole(0, MOST.into())? as u32)
+    }
+
+    fn as_millis(&self) -> Result<Duration, Problem> {
+        Ok(Duration((self.as_amount()? * 1e3).round() as u64))
+    }
+
+    /// Moves a clock on to this millisecond.
+    fn as_next(&self, clock: &mut Time) -> Result<Time, Problem> {
+        let now = Time::ZERO + self.as_millis()?;
+        if now < std::mem::replace(clock, now) { Err(self.not("a time not before the last one")) } else { Ok(now) }
+    }
+
+    fn as_one_of(&self, options: &[&str]) -> Result<usize, Problem> {
+        let text = self.as_text()?;
+        options
+            .iter()
+            .position(|option| *option == text)
+            .ok_or_else(|| self.not(&format!("one of {}", options.join(", "))))
+    }
+
+    /// A list of at least so many entries.
+    fn as_row(&self, least: usize) -> Result<Vec<Self>, Problem> {
+        Some(self.items()?)
+            .filter(|row| row.len() >= least)
+            .ok_or_else(|| self.problem(format!("expected at least {least} entries")))
+    }
+
+    /// A field that is a number, read in some way.
+    fn read<T>(&self, key: &str, read: fn(&Self) -> Result<T, Problem>) -> Result<T, Problem> {
+        read(&self.field(key, "a number")?)
+    }
+
+    fn read_or<T>(&self, key: &str, read: fn(&Self) -> Result<T, Problem>, default: T) -> Result<T, Problem> {
+        self.optional(key)?.map_or(Ok(default), |field| read(&field))
+    }
+
+    fn each<T>(&self, key: &str, read: impl FnMut(&Self) -> Result<T, Problem>) -> Result<Vec<T>, Problem> {
+        self.list(key)?.iter().map(read).collect()
+    }
+}
+
+/// Twelve significant digits: availabilities differ far behind the sixth decimal.
+fn number(value: impl Into<f64>) -> Answer {
+    let value: f64 = value.into();
+    let rounded = format!("{value:.11e}").parse().unwrap_or(value);
+    if value == value.trunc() { Answer::Number(value) } else { Answer::Exact(rounded) }
+}
+
+fn millis(micros: f64) -> Answer {
+    number(micros / 1e3)
+}
+
+fn moment(at: Time) -> Answer {
+    millis(at.0 as f64)
+}
+
+fn word(text: &str) -> Answer {
+    Answer::Text(text.to_owned())
+}
+
+fn list<T>(items: impl IntoIterator<Item = T>, answer: impl FnMut(T) -> Answer) -> Answer {
+    Answer::List(items.into_iter().map(answer).collect())
+}
+
+fn record<const N: usize>(fields: [(&'static str, Answer); N]) -> Solved {
+    Ok(Answer::Record(fields.into()))
+}

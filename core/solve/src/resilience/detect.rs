@@ -1,0 +1,123 @@
+//! Failure detectors.
+
+use super::{Answer, Given, Problem, Solved, list, millis, moment, number, policy, record, word};
+use std::collections::BTreeMap;
+use switchyard_base::clock::{LONGEST, Time};
+use switchyard_policies::detect::gossip::Row;
+use switchyard_policies::detect::phi_accrual::{self, Accrual, FORMULAS};
+use switchyard_policies::detect::swim::{self, Belief, Status};
+use switchyard_policies::detect::{Detection, Method, Monitor as _};
+
+/// JSON has no infinite number.
+fn phi_value(phi: f64) -> Answer {
+    if phi == f64::INFINITY { word("Infinity") } else { Answer::Number(phi) }
+}
+
+pub(crate) fn phi(case: &Given) -> Solved {
+    let formula = case.field("formula", "a text")?.as_one_of(FORMULAS)?;
+    let deviation = if FORMULAS[formula] == "cassandra" { 1.0 } else { case.positive("sd_ms")? };
+    let (silence, mean) = (case.read("t_ms", Given::as_amount)?, case.read("mean_ms", Given::as_amount)?);
+    record([("phi", phi_value(phi_accrual::phi(formula, silence, mean, deviation)))])
+}
+
+pub(crate) fn script(case: &Given) -> Solved {
+    let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
+        acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
+    let mut monitor =
+        Accrual::new(policy::<Detection>("phi_accrual", Some(&case.field("config", "an object")?), names)?.values());
+    let (mut clock, mut values) = (Time::ZERO, Vec::new());
+    for op in case.list("ops")? {
+        let op = op.as_row(2)?;
+        let now = op[0].as_next(&mut clock)?;
+        match op[1].as_one_of(&["heartbeat", "phi", "available"])? {
+            0 => drop(monitor.on_heartbeat(now, now)),
+            1 => values.push(phi_value(monitor.phi(now))),
+            _ => values.push(Answer::Flag(monitor.suspicion(now) < 1.0)),
+        }
+    }
+    record([("values", Answer::List(values))])
+}
+
+pub(crate) fn chen(case: &Given) -> Solved {
+    let detector =
+        policy::<Detection>("chen", Some(case), "!intervalMs:heartbeat !marginMs:margin window:window")?.build();
+    let Method::Heartbeats(mut monitor) = detector.method else { unreachable!("Chen's detector reads heartbeats") };
+    let (mut clock, mut suspected) = (Time::ZERO, Vec::new());
+    let mut from = f64::MAX;
+    let deadlines = case.each("heartbeats", |heartbeat| {
+        let row = heartbeat.as_row(2)?;
+        let sent = Time(row[0].as_whole(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0);
+        let now = row[1].as_next(&mut clock)?;
+        if !monitor.on_heartbeat(sent, now) {
+            return Ok(Answer::Nothing);
+        }
+        suspected.extend((from < now.0 as f64).then(|| vec![millis(from), moment(now)]));
+        from = monitor.deadline().max(now.0 as f64);
+        Ok(millis(monitor.deadline()))
+    })?;
+    suspected
+        .extend((from < case.read("untilMs", Given::as_amount)? * 1e3).then(|| vec![millis(from), Answer::Nothing]));
+    record([("deadlinesMs", Answer::List(deadlines)), ("suspected", list(suspected, Answer::List))])
+}
+
+pub(crate) fn first_detection(case: &Given) -> Solved {
+    record([(
+        "first_detection_expected_periods",
+        Answer::Number(swim::first_detection(case.whole("n", 2, 1_000_000_000)? as f64)),
+    )])
+}
+
+const STATUSES: [&str; 3] = ["alive", "suspect", "confirm"];
+
+fn belief(status: &Given, incarnation: &Given) -> Result<Belief, Problem> {
+    let status = [Status::Alive, Status::Suspect, Status::Confirm][status.as_one_of(&STATUSES)?];
+    Ok(Belief { generation: 0, incarnation: incarnation.as_quantity()?, status })
+}
+
+pub(crate) fn swim(case: &Given) -> Solved {
+    let (me, mut tells, mut members) = (case.text("self")?, Vec::new(), BTreeMap::new());
+    let mut own = Belief { incarnation: case.read_or("incarnation", Given::as_quantity, 0)?, ..Belief::default() };
+    for (name, member) in case.field("members", "an object")?.fields()? {
+        members.insert(name, member.as_row(2).and_then(|row| belief(&row[0], &row[1]))?);
+    }
+    for message in case.list("messages")? {
+        let row = message.as_row(3)?;
+        let (about, rumour) = (row[1].as_text()?, belief(&row[0], &row[2])?);
+        if about != me {
+            let known = members.entry(about.to_owned()).or_insert(rumour);
+            *known = if rumour.overrides(*known) { rumour } else { *known };
+        } else if let Some(answer) = own.refutation(rumour).filter(|answer| answer.generation == 0) {
+            own = answer;
+            tells.push(vec![word("alive"), word(me), number(own.incarnation)]);
+        }
+    }
+    let shown = |(name, it): (String, Belief)| {
+        (name, Answer::List(vec![word(STATUSES[it.status as usize]), number(it.incarnation)]))
+    };
+    record([
+        ("members", Answer::Map(members.into_iter().map(shown).collect())),
+        ("incarnation", number(own.incarnation)),
+        ("tells", list(tells, Answer::List)),
+    ])
+}
+
+pub(crate) fn gossip(case: &Given) -> Solved {
+    let fail = case.read("failMs", Given::as_millis)?;
+    let forget = case.read_or("forgetMs", Given::as_millis, fail + fail)?;
+    let (mut clock, mut table, mut looks) = (Time::ZERO, BTreeMap::<String, Row>::new(), Vec::new());
+    for event in case.list("events")? {
+        let event = event.as_row(2)?;
+        let now = event[0].as_next(&mut clock)?;
+        if event[1].value() == "look" {
+            looks.push(list(table.iter().filter(|(_, row)| row.is_alive(now, fail.min(forget))), |(name, _)| {
+                word(name)
+            }));
+            continue;
+        }
+        for (name, counter) in event[1].fields()? {
+            let counter = counter.as_u64()?;
+            table.entry(name).or_insert(Row { counter, renewed: now }).merge(counter, now, forget);
+        }
+    }
+    record([("alive", Answer::List(looks))])
+}

@@ -1,0 +1,89 @@
+//! What formulas say of amplification, closed loops and availability. Tests hold runs against them.
+
+use super::{Given, MOST, Problem, Solved, list, number, record};
+use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
+
+/// Layers that retry at once make calls until one succeeds, as one layer with the product of their attempts would.
+pub(crate) fn amplification(case: &Given) -> Solved {
+    let worst: f64 = case.each("attempts", |layer| Ok(layer.as_whole(1, MOST.into())? as f64))?.into_iter().product();
+    let one = case.read("failure", Given::as_share)?;
+    let all = libm::pow(one, worst);
+    record([
+        ("worst", number(worst)),
+        ("expected", number(if one < 1.0 { (1.0 - all) / (1.0 - one) } else { worst })),
+        ("failure", number(all)),
+    ])
+}
+
+/// Exact mean value analysis (Reiser and Lavenberg 1980).
+pub(crate) fn closed(case: &Given) -> Solved {
+    let stations = case.each("stations", |it| {
+        Ok((it.read("demand", Given::as_amount)?, it.read_or("delay", Given::as_flag, false)?))
+    })?;
+    let think = case.read_or("thinkTime", Given::as_amount, 0.0)?;
+    let (mut queues, mut response, mut throughput) = (vec![0.0; stations.len()], 0.0, 0.0);
+    for clients in 1..=case.whole("clients", 1, 100 * i64::from(MOST) / stations.len().max(100) as i64)? {
+        for (queue, (demand, delay)) in queues.iter_mut().zip(&stations) {
+            *queue = demand * if *delay { 1.0 } else { 1.0 + *queue };
+        }
+        response = queues.iter().sum();
+        throughput = clients as f64 / (response + think);
+        queues.iter_mut().for_each(|residence| *residence *= throughput);
+    }
+    let bottleneck = stations.iter().filter(|station| !station.1).map(|station| station.0).reduce(f64::max);
+    let cycle = stations.iter().map(|station| station.0).sum::<f64>() + think;
+    record([
+        ("throughput", number(throughput)),
+        ("responseTime", number(response)),
+        ("queues", list(queues, number)),
+        ("saturation", bottleneck.map_or(super::Answer::Nothing, |demand| number(cycle / demand))),
+    ])
+}
+
+fn chain(case: &Given, [failure, repair]: [&str; 2]) -> Result<Chain, Problem> {
+    Ok(Chain {
+        needed: case.whole("needed", 1, MOST.into())? as u32,
+        spares: case.read("spares", Given::as_quantity)?,
+        failure: case.positive(failure)?,
+        spare_failure: 0.0,
+        repair: case.read(repair, Given::as_amount)?,
+        crews: case.read("repairers", Given::as_quantity)?,
+        fails_while_down: case.read_or("failsWhileDown", Given::as_flag, true)?,
+    })
+}
+
+pub(crate) fn repair(case: &Given) -> Solved {
+    let chain = Chain {
+        spare_failure: case.read("spareFailureRate", Given::as_amount)?,
+        ..chain(case, ["failureRate", "repairRate"])?
+    };
+    let down = chain.more_down_than(chain.spares);
+    record([
+        ("availability", number(1.0 - down)),
+        ("downMinutesPerYear", number(down * YEAR_MINUTES)),
+        ("mttf", number(chain.mttf())),
+    ])
+}
+
+pub(crate) fn n_plus_m(case: &Given) -> Solved {
+    let cold = chain(case, ["failure_rate", "repair_rate"])?;
+    let spare_failure = if case.field("hot", "true or false")?.as_flag()? { cold.failure } else { 0.0 };
+    record([("mttf", number(Chain { spare_failure, ..cold }.mttf()))])
+}
+
+/// Independent units are a chain with hot spares and a crew for each.
+pub(crate) fn k_of_n(case: &Given) -> Solved {
+    let (units, up) = (case.whole("n", 1, MOST.into())? as u32, case.read("A", Given::as_share)?);
+    let needed = case.whole("k", 1, units.into())? as u32;
+    let chain = Chain {
+        needed,
+        spares: units - needed,
+        failure: 1.0 - up,
+        spare_failure: 1.0 - up,
+        repair: up,
+        crews: units,
+        fails_while_down: true,
+    };
+    let down = chain.more_down_than(chain.spares);
+    record([("availability", number(1.0 - down)), ("downtime_minutes_per_year", number(down * YEAR_MINUTES))])
+}

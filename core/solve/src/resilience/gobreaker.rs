@@ -1,0 +1,88 @@
+//! Scripts for gobreaker, whose times are seconds. The answer has the state and the counts after each entry of `calls`.
+//!
+//! An entry is a text (`fail`, `succeed x5`, `succeed and fail`, `advance 60 s + 1 ns`), a list that begins with one, or
+//! `[second, text]`.
+
+use super::guard::sends;
+use super::{Answer, Given, Problem, Solved, list, record, word};
+use crate::answer::numbers;
+use switchyard_base::clock::{Duration, Time, unit};
+use switchyard_base::policy::{Policy, Value};
+use switchyard_policies::guard::consecutive_breaker::Breaker;
+use switchyard_policies::guard::{Ended, Gate as _, Guard};
+
+/// The most times that one entry repeats.
+const REPEATS: u32 = 10_000;
+
+pub(crate) fn solve(case: &Given) -> Solved {
+    let mut breaker = Breaker::new(configured(&case.field("config", "an object")?)?.values());
+    let (mut now, mut states) = (Time::ZERO, Vec::new());
+    let key = if case.optional("calls")?.is_none() && case.optional("steps")?.is_some() { "steps" } else { "calls" };
+    let counts = case.each(key, |entry| {
+        let mut row = if entry.value().is_array() { entry.as_row(1)? } else { vec![entry.clone()] };
+        if row.len() > 1 && row[0].value().is_number() {
+            now = now.max(Time::ZERO + seconds(&row.remove(0))?);
+        }
+        let expected = || row[0].not("a step such as \"fail x5\", \"succeed\" or \"advance 60 s\"");
+        step(&mut breaker, &mut now, row[0].as_text()?).ok_or_else(expected)?;
+        states.push(["closed", "half-open", "open"][breaker.state as usize]);
+        let counts = breaker.counts;
+        Ok(numbers([
+            ("requests", counts.requests.into()),
+            ("total_successes", counts.successes.into()),
+            ("total_failures", counts.failures.into()),
+            ("consecutive_successes", counts.successes_in_a_row.into()),
+            ("consecutive_failures", counts.failures_in_a_row.into()),
+        ]))
+    })?;
+    record([("states", list(states, word)), ("counts", Answer::List(counts))])
+}
+
+fn seconds(given: &Given) -> Result<Duration, Problem> {
+    Ok(Duration((given.as_within(0.0, 1e9)? * 1e6).round() as u64))
+}
+
+fn configured(config: &Given) -> Result<Policy<Guard>, Problem> {
+    let mut policy = super::policy::<Guard>("consecutive_breaker", Some(config), "max_requests_half_open:trials")?
+        .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
+        .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
+    let Some(rule) = config.optional("ready_to_trip")? else { return Ok(policy) };
+    let wrong = || rule.not("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"");
+    let bounds: Vec<_> = rule.as_text()?.split('>').skip(1).collect();
+    for (place, bound) in Some(&bounds).filter(|it| (1..=2).contains(&it.len())).ok_or_else(wrong)?.iter().enumerate() {
+        let value: f64 = bound.split([' ', '=', ',', '&', ')']).find_map(|word| word.parse().ok()).ok_or_else(wrong)?;
+        let set = match place {
+            0 => policy.set("failures", Value::Integer((value as i64).saturating_sub(bound.starts_with('=').into()))),
+            _ => policy.set("ratio", Value::Real(value)),
+        };
+        set.map_err(|_| wrong())?;
+    }
+    Ok(policy)
+}
+
+fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
+    if let Some(lengths) = text.strip_prefix("advance") {
+        for length in lengths.split('(').next()?.split('+').map(str::trim) {
+            let (amount, name) = length.split_at(length.find(char::is_alphabetic)?);
+            let amount: f64 = amount.trim().parse().ok()?;
+            // A nanosecond more than the timeout has to be more than the timeout.
+            *now = *now
+                + Duration(
+                    if name == "ns" { (amount / 1e3).ceil() } else { (amount * unit(name)? * 1e6).round() } as u64
+                );
+        }
+        breaker.advance(*now);
+        return Some(());
+    }
+    let words = || text.split([' ', ',', '(', ')']);
+    let outcome = |word| ["fail", "failure", "succeed", "success", "ok"].iter().position(|known| *known == word);
+    let outcomes: Vec<_> = words().filter_map(outcome).map(|place| place >= 2).take(100).collect();
+    let times = words().find_map(|word| word.strip_prefix('x')?.parse().ok()).unwrap_or(1);
+    (times <= REPEATS && !outcomes.is_empty()).then_some(())?;
+    for ok in outcomes.repeat(times as usize) {
+        if sends(breaker, *now, false) {
+            breaker.on_ended(&Ended { sent: *now, now: *now, ok, in_flight: 1 });
+        }
+    }
+    Some(())
+}

@@ -1,0 +1,117 @@
+//! Retry budgets, resilience4j's breaker, and adaptive concurrency.
+
+use super::{Answer, Given, Solved, list, moment, number, policy, record, word};
+use std::collections::BTreeSet;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_policies::guard::{Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget};
+
+/// The most requests and retries of one case.
+const CALLS: u32 = 10_000_000;
+
+/// Asks a guard, and charges it if it permits.
+pub(super) fn sends(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
+    let call = Call { now, retry, ..Call::default() };
+    let permitted = gate.permit(&call) == Permit::Send;
+    if permitted {
+        gate.on_sent(&call);
+    }
+    permitted
+}
+
+pub(crate) fn budget(case: &Given) -> Solved {
+    [finagle, grpc, envoy][case.field("rule", "a text")?.as_one_of(&["finagle", "grpc", "envoy"])?](case)
+}
+
+fn finagle(case: &Given) -> Solved {
+    let mut gate =
+        policy::<Guard>("finagle_budget", Some(case), "ttlMs:ttl minRetriesPerSec:reserve percentCanRetry:share")?
+            .build();
+    let (mut clock, mut granted, mut left) = (Time::ZERO, Vec::new(), i64::from(CALLS));
+    for op in case.list("ops")? {
+        let op = op.as_row(3)?;
+        let (now, retry, calls) =
+            (op[0].as_next(&mut clock)?, op[1].as_one_of(&["request", "retry"])? == 1, op[2].as_whole(0, left)?);
+        left -= calls;
+        let sent = (0..calls).take_while(|_| sends(&mut *gate, now, retry)).count();
+        granted.extend(retry.then_some(sent as f64));
+    }
+    record([("granted", list(granted, number))])
+}
+
+fn grpc(case: &Given) -> Solved {
+    let mut gate = grpc_budget::Throttle::new(
+        policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
+    );
+    let (now, mut may) = (Time::ZERO, Vec::new());
+    let tokens = case.each("outcomes", |outcome| {
+        let ok = outcome.as_one_of(&["ok", "fail"])? == 0;
+        gate.on_ended(&Ended { sent: now, now, ok, in_flight: 1 });
+        may.extend((!ok).then(|| sends(&mut gate, now, true)));
+        Ok(f64::from(gate.tokens) / 1e3)
+    })?;
+    record([("tokens", list(tokens, number)), ("mayRetry", list(may, Answer::Flag))])
+}
+
+fn envoy(case: &Given) -> Solved {
+    let policy = policy::<Guard>("envoy_budget", Some(case), "budgetPercent:percent minRetryConcurrency:minimum")?;
+    let mut gate = envoy_budget::Budget::new(policy.values());
+    let in_flight = case.read("active", Given::as_quantity)? + case.read("pending", Given::as_quantity)?;
+    let call = Call { retry: true, in_flight, retrying: case.read("retrying", Given::as_quantity)?, ..Call::default() };
+    record([("limit", number(gate.retries(in_flight))), ("mayRetry", Answer::Flag(gate.permit(&call) == Permit::Send))])
+}
+
+pub(crate) fn breaker(case: &Given) -> Solved {
+    let names = "window:window windowSize:size minimumCalls:minimum failureRate:failure_percent slowRate:slow_percent \
+        slowMs:slow waitOpenMs:wait permittedHalfOpen:trials";
+    let mut gate = policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?.build();
+    let mut clock = Time::ZERO;
+    let calls = case.each("calls", |call| {
+        let call = call.as_row(2)?;
+        Ok((
+            call[0].as_next(&mut clock)?,
+            call[1].as_one_of(&["ok", "fail"])? == 0,
+            call.get(2).map_or(Ok(Duration::ZERO), Given::as_millis)?,
+        ))
+    })?;
+    // At one instant ends, which are `false`, come before starts.
+    let mut due: BTreeSet<_> = calls.iter().enumerate().map(|(place, call)| (call.0, true, place)).collect();
+    let (mut permitted, mut changes, mut state) = (Vec::new(), Vec::new(), Circuit::Closed);
+    while let Some((now, starts, place)) = due.pop_first() {
+        let (sent, ok, took) = calls[place];
+        if starts {
+            permitted.push(sends(&mut *gate, now, false));
+            due.extend(permitted[place].then_some((now + took, false, place)));
+        } else {
+            gate.on_ended(&Ended { sent, now, ok, in_flight: 1 });
+        }
+        if let Some(new) = gate.circuit().filter(|new| *new != state) {
+            state = new;
+            changes.push(vec![moment(now), word(["closed", "half_open", "open"][state as usize])]);
+        }
+    }
+    record([("permitted", list(permitted, Answer::Flag)), ("changes", list(changes, Answer::List))])
+}
+
+pub(crate) fn concurrency(case: &Given) -> Solved {
+    let names = "!limit:initial min:min max:max timeoutMs:slow backoffRatio:backoff !minRttMs:min_rtt bufferPercent:buffer_percent";
+    let limits = if case.field("rule", "a text")?.as_one_of(&["aimd", "gradient"])? == 0 {
+        let mut gate = policy::<Guard>("aimd", Some(case), names)?.build();
+        case.each("samples", |sample| {
+            let (now, ok) = (
+                Time::ZERO + sample.read("rttMs", Given::as_millis)?,
+                !sample.read_or("dropped", Given::as_flag, false)?,
+            );
+            gate.on_ended(&Ended {
+                sent: Time::ZERO,
+                now,
+                ok,
+                in_flight: sample.read("inflight", Given::as_quantity)?,
+            });
+            Ok(gate.limit().unwrap_or(0))
+        })
+    } else {
+        let mut gate = gradient::Gradient::new(policy::<Guard>("gradient", Some(case), names)?.values());
+        case.each("samples", |sample| Ok(gate.adapt(sample.as_amount()? * 1e3)))
+    };
+    record([("limits", list(limits?, number))])
+}

@@ -1,0 +1,86 @@
+//! Rate limits and the management of queues.
+
+use super::{Answer, Given, Problem, Solved, list, millis, moment, number, policy, record};
+use switchyard_base::clock::Time;
+use switchyard_policies::admit::{Admit, Admitter as _, Arrival, Head, gcra::Gcra, red::Red, token_bucket::Bucket};
+
+fn times(case: &Given, key: &str) -> Result<Vec<Time>, Problem> {
+    let mut clock = Time::ZERO;
+    case.each(key, |time| time.as_next(&mut clock))
+}
+
+pub(crate) fn token_bucket(case: &Given) -> Solved {
+    let mut bucket =
+        Bucket::new(policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?.values());
+    let mut clock = Time::ZERO;
+    let taken = case.each("arrivals", |arrival| {
+        let row = if arrival.value().is_array() { arrival.as_row(1)? } else { vec![arrival.clone()] };
+        Ok(bucket.take(row[0].as_next(&mut clock)?, row.get(1).map_or(Ok(1.0), Given::as_amount)?))
+    })?;
+    record([
+        ("allowed", list(&taken, |taken| Answer::Flag(taken.is_ok()))),
+        ("waitMs", list(&taken, |taken| taken.err().unwrap_or(Some(0.0)).map_or(Answer::Nothing, millis))),
+        ("tokens", number((bucket.tokens * 1e9).round() / 1e9)),
+    ])
+}
+
+pub(crate) fn leaky_bucket(case: &Given) -> Solved {
+    let mut bucket = policy::<Admit>("leaky_bucket", Some(case), "!ratePerSec:rate !queue:queue")?.build();
+    let leaves = |now| {
+        bucket
+            .admit(&Arrival { now, ..Arrival::default() })
+            .map_or(Answer::Nothing, |delay| millis(now.0 as f64 + delay))
+    };
+    record([("leavesMs", list(times(case, "arrivals")?, leaves))])
+}
+
+pub(crate) fn gcra(case: &Given) -> Solved {
+    let mut gcra =
+        Gcra::new(policy::<Admit>("gcra", Some(case), "!intervalMs:interval !toleranceMs:tolerance")?.values());
+    let early: Vec<_> = times(case, "arrivals")?.into_iter().map(|now| gcra.arrive(now).0 as f64).collect();
+    record([
+        ("allowed", list(&early, |early| Answer::Flag(*early == 0.0))),
+        ("retryAfterMs", list(early, millis)),
+        ("theoreticalArrivalMs", moment(gcra.theoretical)),
+    ])
+}
+
+pub(crate) fn red(case: &Given) -> Solved {
+    let mut red =
+        Red::new(policy::<Admit>("red", Some(case), "!weight:weight !min:min !max:max !maxP:max_p")?.values());
+    let (draws, mut drawn, mut averages) = (case.each("draws", Given::as_share)?, 0, Vec::new());
+    let dropped = case.each("queue", |length| {
+        let arrival = Arrival {
+            queue: length.as_quantity()?,
+            draw: draws.get(drawn).copied().unwrap_or(0.0),
+            ..Arrival::default()
+        };
+        let dropped = red.admit(&arrival).is_err();
+        averages.push(red.average);
+        drawn += usize::from(red.band.contains(&red.average));
+        if drawn > draws.len() {
+            Err(case.problem_at("draws", "expected one for each arrival between min and max"))
+        } else {
+            Ok(dropped)
+        }
+    })?;
+    record([("averages", list(averages, number)), ("dropped", list(dropped, Answer::Flag))])
+}
+
+pub(crate) fn codel(case: &Given) -> Solved {
+    let mut codel = policy::<Admit>("codel", Some(case), "targetMs:target intervalMs:interval")?.build();
+    let (arrivals, mut next, mut dropped) = (times(case, "arrivals")?, 0, Vec::new());
+    let served = list(times(case, "takes")?, |now| {
+        let arrived = arrivals.partition_point(|at| *at <= now);
+        while next < arrived {
+            let head = next;
+            next += 1;
+            if !codel.drops(&Head { now, queue: 0, sojourn: now.since(arrivals[head]), behind: arrived - next }) {
+                return number(head as f64);
+            }
+            dropped.push(head as f64);
+        }
+        Answer::Nothing
+    });
+    record([("served", served), ("dropped", list(dropped, number))])
+}

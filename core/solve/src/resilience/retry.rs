@@ -1,0 +1,140 @@
+//! Schedules of retries, hedged copies, and a deadline along a chain.
+
+use super::{Answer, Given, Problem, Solved, list, millis, moment, number, policy, record};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::policy::Value;
+use switchyard_policies::retry::{Retry, Turn};
+use switchyard_scenario::{Client, Distribution, Input, NodeSpec, Policies, Scenario, Source, Step, TaskSpec, VERSION};
+use switchyard_trace::trace::{EventKind, Trace};
+use switchyard_world::world::World;
+
+pub(crate) fn schedule(case: &Given) -> Solved {
+    let kind = case.field("policy", "a text")?.as_one_of(&["fixed", "exponential", "full", "equal", "decorrelated"])?;
+    let key = ["fixed", "exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"][kind];
+    let mut policy = policy::<Retry>(key, Some(case), "!attempts:attempts !baseMs:base capMs:cap factor:factor")?;
+    if kind > 0 && case.optional("capMs")?.is_none() {
+        policy = policy.with("cap", Value::Duration(Duration::LONGEST));
+    }
+    let (schedule, deadline) = (policy.build(), case.read_or("deadlineMs", Given::as_amount, f64::INFINITY)? * 1e3);
+    let took = |attempt: usize| match case.optional("tookMs")? {
+        Some(each) if each.value().is_array() => each.as_row(attempt + 1)?[attempt].as_amount(),
+        all => all.map_or(Ok(0.0), |all| all.as_amount()),
+    };
+    let draws = case.read_or("draws", Given::items, Vec::new())?;
+    let (mut delays, mut starts) = (Vec::new(), vec![0.0]);
+    loop {
+        let made = delays.len();
+        let now = deadline.min(starts[made] + took(made)? * 1e3);
+        let draw = draws.get(made).map_or(Ok(0.0), Given::as_share)?;
+        let Some(delay) =
+            schedule.delay(Turn { retry: made as u32 + 1, previous: delays.last().copied(), draw }, deadline - now)
+        else {
+            return record([
+                ("delaysMs", list(delays, millis)),
+                ("startsMs", list(starts, millis)),
+                ("gaveUpMs", millis(now)),
+            ]);
+        };
+        if kind >= 2 && made >= draws.len() {
+            return Err(case.problem_at("draws", "expected one for each retry"));
+        }
+        delays.push(delay);
+        starts.push(now + delay);
+    }
+}
+
+pub(crate) fn hedge(case: &Given) -> Solved {
+    let copy = |copy: &Given| match copy.value().is_object() {
+        true => Ok((copy.read("fail", Given::as_millis)?, true)),
+        false => Ok((copy.as_millis()?, false)),
+    };
+    let (copies, mut policy) = (case.each("answers", copy)?, policy::<Retry>("hedge", Some(case), "!delayMs:delay")?);
+    policy
+        .set("attempts", Value::Integer(copies.len() as i64))
+        .map_err(|message| case.problem_at("answers", message))?;
+    let schedule = policy.build();
+    // In flight: when each copy ends, whether it fails, its number.
+    let (mut sent, mut in_flight, mut next) = (Vec::new(), std::collections::BTreeSet::new(), Some(Time::ZERO));
+    let mut failed_at = None;
+    let won = loop {
+        let first_end = in_flight.first().map_or(Time::NEVER, |copy: &(Time, bool, usize)| copy.0);
+        if let Some(now) = failed_at.take().or(next.filter(|next| *next < first_end)) {
+            in_flight.insert((now + copies[sent.len()].0, copies[sent.len()].1, sent.len()));
+            sent.push(now);
+            next = schedule.hedge.filter(|_| sent.len() < copies.len()).map(|delay| now + delay);
+            continue;
+        }
+        match in_flight.pop_first() {
+            Some((now, true, _)) => {
+                let delay = schedule.delay(Turn { retry: sent.len() as u32, previous: None, draw: 0.0 }, f64::MAX);
+                failed_at = delay.map(|delay| now + Duration(delay as u64));
+            }
+            first => break first,
+        }
+    };
+    let losers = (0..sent.len()).filter(|copy| won.is_none_or(|won| won.2 != *copy));
+    let wasted: Duration =
+        losers.map(|copy| copies[copy].0.min(won.map_or(Time::NEVER, |won| won.0).since(sent[copy]))).sum();
+    record([
+        ("sentMs", list(sent, moment)),
+        ("answeredMs", won.map_or(Answer::Nothing, |won| moment(won.0))),
+        ("winner", won.map_or(Answer::Nothing, |won| number(won.2 as f64))),
+        ("wastedMs", millis(wasted.0 as f64)),
+    ])
+}
+
+/// Runs a world with a layer for each hop.
+pub(crate) fn deadline(case: &Given) -> Solved {
+    let mut world = World::new(&chain(case)?).map_err(|problem| case.problem(problem.message))?;
+    let mut trace = Trace::new(10_000);
+    world.run(Time::NEVER, &mut trace);
+    let (mut servers, mut worked, mut began) = (0, 0.0, Time::ZERO);
+    for event in trace.iter() {
+        match event.kind {
+            EventKind::TaskStarted { .. } => (servers, began) = (servers + 1, event.at),
+            EventKind::TaskFinished { .. } | EventKind::TaskPreempted { .. } => {
+                worked += event.at.since(began).0 as f64
+            }
+            _ => {}
+        }
+    }
+    let clients = world.metrics().resilience.and_then(|view| view.clients).unwrap_or_default();
+    record([
+        (
+            "answeredMs",
+            if clients.answered > 0 { millis((clients.latency.max * 1e6).round()) } else { Answer::Nothing },
+        ),
+        ("workedMs", millis(worked)),
+        ("wastedMs", millis(worked * clients.wasted)),
+        ("servers", number(servers)),
+    ])
+}
+
+/// Each hop has a worker, which is frozen until the hop's time in the queue is over.
+fn chain(case: &Given) -> Result<Scenario, Problem> {
+    let client = Client { propagate: case.field("propagated", "true or false")?.as_flag()?, ..Client::default() };
+    let policies = Policies { client: Some(client), ..Policies::default() };
+    let mut scenario = Scenario { version: VERSION, policies, ..Scenario::default() };
+    let (hops, mut now) = (case.field("hops", "a list")?.as_row(1)?, Time::ZERO);
+    for (place, hop) in hops.iter().enumerate() {
+        let (hop, name) = (hop.as_row(2)?, format!("w{}", place + 1));
+        let (begins, work) = (now + hop[0].as_millis()?, hop[1].as_millis()?);
+        let calls = (place + 1 < hops.len()).then(|| format!("w{}", place + 2));
+        let source = Source { class: name.clone(), nodes: vec![name.clone()], calls, ..Source::default() };
+        scenario.workload.push(match place {
+            0 => Source {
+                tasks: vec![TaskSpec { work, ..TaskSpec::default() }],
+                timeout: Some(case.read("budgetMs", Given::as_millis)?),
+                ..source
+            },
+            _ => Source { service: Some(Distribution::Fixed(work)), ..source },
+        });
+        scenario.nodes.push(NodeSpec::default());
+        scenario.script.extend([
+            Step { at: Time::ZERO, input: Input::Pause(name.clone()) },
+            Step { at: begins, input: Input::Resume(name) },
+        ]);
+        now = begins + work;
+    }
+    Ok(scenario)
+}

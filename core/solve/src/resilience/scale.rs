@@ -1,0 +1,165 @@
+//! Exercises about autoscalers, and about the data that moves when nodes come and go.
+
+use super::{Answer, Given, MOST, Problem, Solved, list, number, record, word};
+use switchyard_algorithms::kube::hpa::{Autoscaler, Behavior, Policy, PolicyKind, Select};
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::rng::Rng;
+use switchyard_policies::partition::moved;
+use switchyard_policies::scale::expander::{Expander, Offer, Packing, Size};
+use switchyard_policies::scale::unneeded::{self, Rule, Unneeded};
+use switchyard_policies::scale::vertical;
+
+/// The most recommendations, pools or policies of a case.
+const LISTED: usize = 10_000;
+
+impl Given<'_> {
+    fn as_seconds(&self) -> Result<Duration, Problem> {
+        Ok(Duration((self.as_within(0.0, 1e8)? * 1e6).round() as u64))
+    }
+
+    pub(super) fn as_count_of_some(&self) -> Result<u32, Problem> {
+        Ok(self.as_whole(1, MOST.into())? as u32)
+    }
+
+    pub(super) fn as_priority(&self) -> Result<i32, Problem> {
+        Ok(self.as_whole(i32::MIN.into(), i32::MAX.into())? as i32)
+    }
+
+    /// A list of a length that every rule gets through quickly.
+    pub(super) fn short_list(&self, key: &str) -> Result<Vec<Self>, Problem> {
+        Some(self.list(key)?)
+            .filter(|list| list.len() <= LISTED)
+            .ok_or_else(|| self.problem_at(key, format!("expected at most {LISTED} entries")))
+    }
+}
+
+/// `replicas`, `min`, `max`, `syncS`, `recommended`, `up`, `down` → `replicas` after each recommendation.
+pub(crate) fn hpa_over_time(case: &Given) -> Solved {
+    let (mut replicas, min) = (case.read("replicas", Given::as_quantity)?, case.read_or("min", Given::as_quantity, 1)?);
+    let max = case.whole("max", min.into(), MOST.into())? as u32;
+    let sync = case.read_or("syncS", Given::as_seconds, Duration::from_secs(15))?;
+    let behaviors = [behavior(case, "up", Behavior::up())?, behavior(case, "down", Behavior::down())?];
+    let (mut autoscaler, mut now) = (Autoscaler::starting(replicas, [min, max], behaviors), Time::ZERO);
+    let mut steps = Vec::new();
+    for recommended in case.short_list("recommended")? {
+        replicas = autoscaler.step(now, replicas, recommended.as_quantity()?).desired;
+        steps.push(replicas);
+        now = now + sync;
+    }
+    record([("replicas", list(steps, number))])
+}
+
+fn behavior(case: &Given, key: &str, mut behavior: Behavior) -> Result<Behavior, Problem> {
+    let Some(given) = case.optional(key)? else { return Ok(behavior) };
+    behavior.stabilization = given.read_or("windowS", Given::as_seconds, behavior.stabilization)?;
+    let select = given.read_or("select", |it| it.as_one_of(&["max", "min", "disabled"]), 0)?;
+    behavior.select = [Select::Max, Select::Min, Select::Disabled][select];
+    if let Some(policies) = given.optional("policies")? {
+        behavior.policies = given.each("policies", |policy| {
+            let row = policy.as_row(3)?;
+            let kind = [PolicyKind::Pods, PolicyKind::Percent][row[0].as_one_of(&["pods", "percent"])?];
+            Ok(Policy { kind, value: row[1].as_quantity()?, period: row[2].as_seconds()? })
+        })?;
+        if behavior.policies.len() > 16 {
+            return Err(policies.problem("expected at most 16 entries"));
+        }
+    }
+    Ok(behavior)
+}
+
+/// `p50`, `p90`, `p95`, `historyDays`, `samples`, `marginFraction`, `minimum`, `containers` → `target` and its bounds.
+pub(crate) fn vpa(case: &Given) -> Solved {
+    let usage = |key| case.read(key, Given::as_amount);
+    let confidence = vertical::confidence(case.positive("historyDays")?, case.positive("samples")?);
+    let margin = case.read_or("marginFraction", Given::as_amount, vertical::MARGIN)?;
+    let containers = case.read_or("containers", Given::as_count_of_some, 1)?;
+    let minimum = case.read_or("minimum", Given::as_amount, 0.0)? / f64::from(containers);
+    let found = vertical::recommend([usage("p50")?, usage("p90")?, usage("p95")?], confidence, margin, minimum);
+    let [target, lower, upper] = [found.target, found.lower, found.upper].map(Answer::Exact);
+    record([("target", target), ("lowerBound", lower), ("upperBound", upper)])
+}
+
+/// `pods`, `pools`, `expander` → `nodes` that each pool would add, and the `pick`.
+pub(crate) fn nodes_up(case: &Given) -> Solved {
+    use Expander::{LeastNodes, LeastWaste, MostPods, Price, Priority};
+    let size = |given: &Given| -> Result<Size, Problem> {
+        let milli = |key| Ok((given.read(key, Given::as_amount)? * 1e3).round() as u64);
+        Ok([milli("cpu")?, milli("memory")?, 0])
+    };
+    let names = ["least-waste", "most-pods", "least-nodes", "priority", "price"];
+    let expander =
+        [LeastWaste, MostPods, LeastNodes, Priority, Price][case.field("expander", "a text")?.as_one_of(&names)?];
+    let pods = case.field("pods", "an object")?;
+    let (pod, count) = (size(&pods)?, pods.whole("count", 0, LISTED as i64)?);
+    let pools = case.list("pools")?;
+    if pools.len() > 100 {
+        return Err(case.problem_at("pools", "expected at most 100 entries"));
+    }
+    let (mut offers, mut nodes) = (Vec::new(), Vec::new());
+    for pool in &pools {
+        let mut packing = Packing::new(size(pool)?, pool.read_or("room", Given::as_quantity, MOST)? as usize);
+        packing.add(pod, count as u64);
+        if packing.nodes() > 0 {
+            nodes.push((pool.text("name")?.to_owned(), number(packing.nodes() as u32)));
+        }
+        let price = if expander == Price { pool.read("price", Given::as_amount)? } else { 0.0 };
+        offers.push(Offer { packing, priority: pool.read_or("priority", Given::as_priority, 0)?, price });
+    }
+    let pick = expander.pick(&offers, &mut Rng::stream(0, "expander")).map(|place| pools[place].text("name"));
+    record([("nodes", Answer::Map(nodes)), ("pick", pick.transpose()?.map_or(Answer::Nothing, word))])
+}
+
+/// `looks`, `threshold`, `unneededS`, `delayAfterAddS`, `lastAddS` → which nodes are `removed`, and when.
+pub(crate) fn nodes_down(case: &Given) -> Solved {
+    let usual = Rule::default();
+    let rule = Rule {
+        threshold: case.read_or("threshold", Given::as_share, usual.threshold)?,
+        unneeded: case.read_or("unneededS", Given::as_seconds, usual.unneeded)?,
+        delay_after_add: case.read_or("delayAfterAddS", Given::as_seconds, usual.delay_after_add)?,
+    };
+    let last_add = case.read_or("lastAddS", |it| Ok(Some(Time::ZERO + it.as_seconds()?)), None)?;
+    // A node that a look does not list starts anew. Both lists are in the order of names.
+    let (mut clock, mut known, mut gone) = (Time::ZERO, Vec::<(String, Unneeded)>::new(), Vec::new());
+    let mut removed = Vec::new();
+    for look in case.list("looks")? {
+        let row = look.as_row(2)?;
+        let now = Time::ZERO + row[0].as_seconds()?;
+        if now < std::mem::replace(&mut clock, now) {
+            return Err(row[0].not("a time not before the last one"));
+        }
+        let before = std::mem::take(&mut known);
+        for (name, node) in row[1].fields()? {
+            let pair = |key| {
+                let row = node.field(key, "a list")?.as_row(2)?;
+                Ok([row[0].as_amount()?, row[1].as_amount()?])
+            };
+            let utilisation = unneeded::utilisation([pair("cpu")?, pair("memory")?]);
+            let movable = node.read_or("movable", Given::as_flag, true)?;
+            let mut since =
+                before.binary_search_by(|it| it.0.cmp(&name)).map_or(Unneeded::default(), |at| before[at].1);
+            if rule.look(&mut since, (now, last_add), utilisation, || movable)
+                && let Err(place) = gone.binary_search(&name)
+            {
+                removed.push(Answer::List(vec![number(now.as_secs_f64()), word(&name)]));
+                gone.insert(place, name.clone());
+            }
+            known.push((name, since));
+        }
+    }
+    record([("removed", Answer::List(removed))])
+}
+
+/// `scheme`, `from`, `to`, and `slots` for that scheme → the share of keys that is `moved`.
+pub(crate) fn data_moved(case: &Given) -> Solved {
+    let (from, to) = (case.read("from", Given::as_count_of_some)?, case.read("to", Given::as_count_of_some)?);
+    let schemes = ["modulo", "ring", "rendezvous", "jump", "ranges_even", "range_split", "slots"];
+    let share = match schemes[case.field("scheme", "a text")?.as_one_of(&schemes)?] {
+        "modulo" => moved::modulo(from, to),
+        "ranges_even" => moved::even_ranges(from, to),
+        "range_split" => moved::split_ranges(from, to)
+            .ok_or_else(|| case.problem_at("to", "each range is split at most once: expected at most twice `from`"))?,
+        "slots" => moved::slots(from, to, case.read("slots", Given::as_count_of_some)?),
+        _ => moved::consistent(from, to),
+    };
+    record([("moved", number(share))])
+}

@@ -1,0 +1,89 @@
+//! Notes about the fields of a case that its solver never reads.
+//!
+//! Every lookup is recorded, so no kind needs a list of its fields. An object in which nothing is looked up, such as an id, is
+//! taken as a whole and not examined.
+
+use super::answer::Answer;
+use super::given::Given;
+use serde_json::Value;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use switchyard_base::hint::short;
+use switchyard_scenario::Note;
+
+/// The most notes of a case.
+const NOTES_MAX: usize = 20;
+
+/// Fields that describe a case, or a part of one, to its reader.
+const ANNOTATIONS: [&str; 11] =
+    ["id", "name", "title", "description", "comment", "note", "source", "expect", "then", "published", "tie_break"];
+
+/// The lookups in one document. Its values do not move, so their addresses identify them.
+#[derive(Debug, Default)]
+pub(super) struct Reads {
+    objects: RefCell<BTreeSet<*const Value>>,
+    fields: RefCell<BTreeSet<*const Value>>,
+}
+
+impl Reads {
+    pub fn record(&self, object: &Value, key: &str) {
+        self.objects.borrow_mut().insert(object);
+        self.fields.borrow_mut().extend(object.get(key).map(std::ptr::from_ref));
+    }
+}
+
+/// What a solved case says and its solver did not read.
+#[derive(Default)]
+pub(super) struct Unread {
+    /// Fields of the case itself. Callers may keep their own data there, so these do not change the answer.
+    pub outer: Vec<Note>,
+    /// Fields inside those that are read, such as `params.quantum`.
+    pub inner: Vec<Note>,
+    /// A key that each of many jobs has is named once.
+    keys: BTreeSet<String>,
+}
+
+impl Unread {
+    /// A case may hold its expected answer under the keys of `answer`.
+    pub fn of(case: &Given, answer: &Answer) -> Self {
+        let mut unread = Self::default();
+        for (key, value, is_read) in fields(case.reads(), case.value()) {
+            let path = format!("{}.{}", case.path(), short(key));
+            if is_read {
+                unread.search(case.reads(), value, &path);
+            } else if !answer.has(key) && unread.outer.len() < NOTES_MAX {
+                unread.outer.push(note(path));
+            }
+        }
+        unread
+    }
+
+    /// The parser of JSON bounds the depth.
+    fn search(&mut self, reads: &Reads, value: &Value, path: &str) {
+        let is_nested = |value: &Value| value.is_array() || value.is_object();
+        for (index, item) in value.as_array().into_iter().flatten().enumerate().filter(|(_, item)| is_nested(item)) {
+            self.search(reads, item, &format!("{path}[{index}]"));
+        }
+        for (key, value, is_read) in fields(reads, value) {
+            let path = || format!("{path}.{}", short(key));
+            if is_read && is_nested(value) {
+                self.search(reads, value, &path());
+            } else if !is_read && self.inner.len() < NOTES_MAX && self.keys.insert(key.to_owned()) {
+                self.inner.push(note(path()));
+            }
+        }
+    }
+}
+
+/// The fields that say something of an object that was looked into, and whether each was read.
+fn fields<'a>(reads: &'a Reads, object: &'a Value) -> impl Iterator<Item = (&'a str, &'a Value, bool)> {
+    let opened = object.as_object().filter(|_| reads.objects.borrow().contains(&std::ptr::from_ref(object)));
+    opened.into_iter().flatten().filter_map(|(key, value)| {
+        let is_read = reads.fields.borrow().contains(&std::ptr::from_ref(value));
+        (is_read || !value.is_null() && !ANNOTATIONS.contains(&key.as_str())).then_some((key.as_str(), value, is_read))
+    })
+}
+
+fn note(path: String) -> Note {
+    Note::new(path, "has no effect, because this kind of exercise, or its policy, does not read it")
+}
