@@ -1,4 +1,4 @@
-// The site's search over scenarios, lessons, reference, manual and guide, and its dialog. static/src/book/search.rs writes what it reads.
+// The site's search over scenarios, lessons, reference, manual and guide, and its dialog. web/site/src/book/search.rs writes what it reads.
 
 /** @typedef {{href: string, page: string, title: string, text: string, keywords?: string, kind?: string}} Section */
 /** @typedef {Section & {kind: string, names: string[], head: string, all: string}} Entry */

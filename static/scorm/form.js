@@ -1,4 +1,4 @@
-// The guide's form (static/src/guide/scorm.rs): reads what to pack, and saves the package.
+// The guide's form (web/site/src/guide/scorm.rs): reads what to pack, and saves the package.
 
 /** The longest link that is read. */
 const LINK_MAX = 200_000;

@@ -8,7 +8,7 @@ use palette::{
     color_difference::{Ciede2000, Wcag21RelativeContrast},
 };
 
-const TOKENS: &str = include_str!("../../static/tokens.css");
+const TOKENS: &str = include_str!("../../static/styles/tokens.css");
 
 /// Least difference of two colours that mean different things, by CIEDE2000: about 2 can just be seen side by side.
 const APART: f32 = 9.0;

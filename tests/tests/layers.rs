@@ -55,7 +55,7 @@ fn read(folder: &str) -> Sources {
             let module = if parent.is_empty() && name == "lib" { Vec::new() } else { [parent, &[name]].concat() };
             if path.is_dir() {
                 walk(&path, &module, sources);
-            } else {
+            } else if path.extension().is_some_and(|ending| ending == "rs") {
                 sources.insert(module, fs::read_to_string(&path).expect("a source in UTF-8"));
             }
         }

@@ -25,7 +25,7 @@ pub fn dist(root: &Path) -> PathBuf {
 /// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and a build removes it.
 pub const SHOTS: &str = "shots";
 
-/// The programs of `web/bundle` and `static`.
+/// The programs of `web/bundle` and `web/site`.
 const BUNDLER: &str = "switchyard-bundle";
 const GENERATOR: &str = "switchyard-site";
 

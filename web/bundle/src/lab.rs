@@ -15,7 +15,7 @@ pub const DOOR: &str = "lab/index.html";
 /// What the files of the page's program are called, followed by a hash.
 pub const PAGE: &str = "page-";
 /// The style sheets in `static/`, which become one.
-const STYLES: [&str; 4] = ["tokens.css", "header/header.css", "pages.css", "lab/lab.css"];
+const STYLES: [&str; 4] = ["styles/tokens.css", "header/header.css", "styles/pages.css", "lab/lab.css"];
 /// What starts the page's program.
 const START: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });

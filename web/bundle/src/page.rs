@@ -34,7 +34,7 @@ pub fn write(root: &Path, site: &Path, program: &Written, worker: &str, unpacker
     let sources = root.join(SOURCES);
     let read = |file: &str| fs::read_to_string(sources.join(file)).with_context(|| format!("cannot read {file}"));
     let put_as = |file: &str, content: String| -> Result<String> {
-        let (stem, ending) = file.rsplit_once('.').context("a file has an ending")?;
+        let (stem, ending) = base_name(file).rsplit_once('.').context("a file has an ending")?;
         let name = format!("{stem}-{}.{ending}", hash(&[content.as_bytes()]));
         fs::write(site.join(&name), content)?;
         Ok(name)
@@ -51,7 +51,9 @@ pub fn write(root: &Path, site: &Path, program: &Written, worker: &str, unpacker
             }
             (Some("icon"), _) => format!("<link rel=\"icon\" href=\"./{}\"/>", put(file()?)?),
             (Some("copy-dir"), _) if file()? == LOADER => String::new(),
-            (Some("copy-file"), _) => fs::copy(sources.join(file()?), site.join(file()?)).map(|_| String::new())?,
+            (Some("copy-file"), _) => {
+                fs::copy(sources.join(file()?), site.join(base_name(file()?))).map(|_| String::new())?
+            }
             (Some("rust"), _) if attribute(tag, "data-type") == Some("worker") => String::new(),
             (Some("rust"), _) => format!(
                 "<script type=\"module\" src=\"./{start}\" data-script=\"./{program}.js\" data-wasm=\"./{program}_bg.wasm\" \
@@ -91,6 +93,10 @@ pub fn loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<S
     }
     ensure!(script.contains(NO_UNPACKER), "the loader has no {NO_UNPACKER}");
     Ok(script.replace(NO_UNPACKER, &format!("const UNPACKER = \"{}\";", unpacker.unwrap_or_default())))
+}
+
+fn base_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
 }
 
 /// The page with something else in the place of each marked element.

@@ -1,4 +1,4 @@
-//! Messages between an embedded figure and the page around it, in the form that `static/figure.js` reads.
+//! Messages between an embedded figure and the page around it, in the form that `static/scripts/figure.js` reads.
 //!
 //! The figure reports `ready`, `height` and `error`. It has no time that passes, so `state` is the only order that it takes.
 

@@ -8,7 +8,7 @@ use switchyard_picture::numbers::{decimal, percent, seconds};
 use switchyard_picture::text::{self, Text};
 use yew::{Html, html};
 
-const SHEET: &str = include_str!("../../../static/batch.css");
+const SHEET: &str = include_str!("batch/style.css");
 
 /// The most jobs that are listed. Where there are more, those that are under way.
 const JOBS: usize = 12;

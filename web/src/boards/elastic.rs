@@ -12,7 +12,7 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
-const SHEET: &str = include_str!("../../../static/elastic.css");
+const SHEET: &str = include_str!("elastic/style.css");
 
 /// Under the stage while the panels are closed, unless the board of resilience stands there.
 pub(crate) fn board(scene: &Scene) -> Html {

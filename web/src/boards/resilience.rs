@@ -24,7 +24,7 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
-const SHEET: &str = include_str!("../../../static/resilience.css");
+const SHEET: &str = include_str!("resilience/style.css");
 
 /// Puts its styles in force while it is on the page.
 pub fn styles() -> Html {

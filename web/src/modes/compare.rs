@@ -32,7 +32,7 @@ pub fn compare(scene: &Scene, beside: &Beside) -> Html {
     let names = [scene.frame.branch, beside.frame.branch].map(|id| name_of(&scene.frame, scene.ui.lang, id));
     html! {
         <section class="race compare" id="stage" data-testid="compare-view" aria-label={scene.say(Text::CompareTitle)} tabindex="-1">
-            <Stylesheet text={include_str!("../../../static/compare.css")} />
+            <Stylesheet text={include_str!("compare/style.css")} />
             <Stylesheet text={task_style(&scene.frame.contrast)} />
             <header class="strip">
                 <h2>{ scene.say(Text::CompareTitle) }</h2>

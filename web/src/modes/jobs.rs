@@ -66,7 +66,7 @@ pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
     let axis = Axis::to(end);
     html! {
         <section class="jobs" id="stage" data-testid="jobs-view" aria-label={scene.say(Text::JobsTitle)} tabindex="-1">
-            <stylesheet::Stylesheet text={include_str!("../../../static/jobs.css")} />
+            <stylesheet::Stylesheet text={include_str!("jobs/style.css")} />
             <div class="jobs-given">
                 <h2>{ scene.say(Text::JobsTitle) }</h2>
                 { grid::grid(scene, jobs) }

@@ -36,7 +36,7 @@ use switchyard_picture::wording::story::{Story, story, told, voters_for};
 use yew::{Callback, Html, html};
 
 /// Sizes that only this mode has: fetched when it begins.
-const SHEET: &str = include_str!("../../../static/present.css");
+const SHEET: &str = include_str!("present/style.css");
 /// Marks that are nearer than this part of the course become one.
 const NEAR: f64 = 0.025;
 

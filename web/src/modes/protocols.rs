@@ -22,7 +22,7 @@ use switchyard_picture::layout::protocols::{self, Cell, Row};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-const SHEET: &str = include_str!("../../../static/protocols.css");
+const SHEET: &str = include_str!("protocols/style.css");
 
 /// The view.
 pub fn protocols(scene: &Scene) -> Html {

@@ -22,7 +22,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo};
 
-const SHEET: &str = include_str!("../../../static/script.css");
+const SHEET: &str = include_str!("script/style.css");
 
 /// How many printed lines the editor shows.
 const PRINTED_LINES: usize = 50;

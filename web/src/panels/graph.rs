@@ -139,7 +139,7 @@ pub fn Graph(scene: &Scene) -> Html {
     };
     html! {
         <div class="graph" data-testid="graph">
-            <Stylesheet text={include_str!("../../../static/graph.css")} />
+            <Stylesheet text={include_str!("graph/style.css")} />
             <p class="graph-says" data-testid="graph-says">{ summary(scene, plan, &marks) }</p>
             <Picture plan={plan.clone()} {marks} {nodes} {chosen} lang={scene.ui.lang} emit={scene.emit.clone()} />
         </div>

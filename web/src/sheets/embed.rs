@@ -259,7 +259,7 @@ impl Component for Dialog {
         let scene = cx.props();
         html! {
             <Leaf scene={scene.clone()} title={Text::QuoteTitle} name="embed-sheet">
-                <Stylesheet text={include_str!("../../../static/quote.css")} />
+                <Stylesheet text={include_str!("embed/style.css")} />
                 <div class="export quote">
                     <div class="export-choices">{ self.choices(cx) }</div>
                     { self.preview(cx) }

@@ -111,7 +111,7 @@ impl Component for Maker {
     fn view(&self, cx: &Context<Self>) -> Html {
         html! {
             <Leaf scene={cx.props().clone()} title={Text::MakeTitle} name="maker-sheet">
-                <Stylesheet text={include_str!("../../../static/maker.css")} />
+                <Stylesheet text={include_str!("maker/style.css")} />
                 <div class="maker">
                     <div class="maker-form">{ self.form(cx, self.draft.code.as_ref().map(|code| code_form::fields(cx, code, &self.roles))) }</div>
                     <div class="maker-result">{ self.result(cx) }</div>

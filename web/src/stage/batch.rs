@@ -1,4 +1,4 @@
-//! Marks by the thousand on a canvas, handed over in one call: `static/painter.js` draws them.
+//! Marks by the thousand on a canvas, handed over in one call: `static/scripts/painter.js` draws them.
 //!
 //! Marks of one look are drawn together. Their places lie one behind the other in the program's memory, where the script
 //! reads them: nothing is copied, and nothing is made for a single mark.

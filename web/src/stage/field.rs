@@ -394,7 +394,7 @@ const WIPE: usize = 0;
 const HEAT: usize = 1;
 const BAR: usize = HEAT + Heat::ALL.len();
 
-/// How rectangles look, as `static/painter.js` wants it.
+/// How rectangles look, as `static/scripts/painter.js` wants it.
 fn looks(ink: &Ink) -> Array {
     let wipe = [("", 1.0)].into_iter();
     let all = wipe.chain(Heat::ALL.iter().map(|heat| heat_look(*heat, ink))).chain([(ink.ink.as_str(), 0.75)]);

@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element as Dom, Event};
 use yew::{FocusEvent, Html, KeyboardEvent, MouseEvent, html};
 
-const SHEET: &str = include_str!("../../../static/picture.css");
+const SHEET: &str = include_str!("picture/style.css");
 /// The largest room that a picture is laid out for; in more it is magnified, as it is for the last row of a lecture hall.
 const LARGEST: [f64; 2] = [1_400.0, 560.0];
 const LARGEST_PRESENTED: [f64; 2] = [940.0, 380.0];

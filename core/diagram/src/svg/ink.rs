@@ -162,7 +162,7 @@ mod tests {
     #[test]
     #[cfg(not(target_arch = "wasm32"))]
     fn the_colours_are_those_of_the_style_sheet() {
-        let sheet = std::fs::read_to_string("../../static/tokens.css").unwrap();
+        let sheet = std::fs::read_to_string("../../static/styles/tokens.css").unwrap();
         let (light, rest) = sheet.split_once("@media (prefers-color-scheme: dark)").unwrap();
         let (_, dark) = rest.split_once(":root[data-theme=\"dark\"]").unwrap();
         // How busy a card is, is white on paper: no token of the page is.

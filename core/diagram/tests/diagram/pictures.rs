@@ -29,7 +29,7 @@ fn no_text_meets_another_or_leaves_the_picture() {
 
 #[test]
 fn a_page_gets_the_tokens_of_its_style_sheet_and_a_file_their_values() {
-    let tokens = include_str!("../../../../static/tokens.css");
+    let tokens = include_str!("../../../../static/styles/tokens.css");
     let values =
         |token: &str| -> Vec<_> { tokens.split(&format!(" {token}: ")).skip(1).map(|rest| &rest[..7]).collect() };
     for (name, judged) in samples::all().into_iter().filter(|(name, _)| *name != "long") {

@@ -127,7 +127,7 @@ impl Component for View {
         };
         html! {
             <section class="kube" id="stage" data-testid="cluster-view" aria-label={scene.say(Text::ClusterTitle)} tabindex="-1">
-                <Stylesheet text={include_str!("../../../../static/cluster.css")} />
+                <Stylesheet text={include_str!("style.css")} />
                 <div class="kube-head" id="cluster">
                     <p data-testid="cluster-origin">
                         if let Some(board) = &board { <strong>{ head::size(board) }</strong> }

@@ -9,7 +9,7 @@ use switchyard_picture::race::{LaneMoment, letter};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-const SHEET: &str = include_str!("../../../../static/elastic.css");
+const SHEET: &str = include_str!("../../boards/elastic/style.css");
 
 /// The ends of an axis: those of the values, with a margin.
 fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {

@@ -61,7 +61,7 @@ impl Component for Listing {
             || runs.is_empty() && sweeps.is_empty();
         html! {
             <Leaf scene={scene.clone()} title={Text::Database} name="database-sheet">
-                <Stylesheet text={include_str!("../../../../static/database.css")} />
+                <Stylesheet text={include_str!("style.css")} />
                 <p class="db-name soft">{ &*opened.name }</p>
                 if runs.is_empty() && sweeps.is_empty() {
                     <p class="soft saved-none">{ scene.say(Text::DatabaseNothing) }</p>

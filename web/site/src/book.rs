@@ -172,10 +172,10 @@ fn shared(out: &Path) -> Result<Vec<(&'static str, String)>> {
 /// # Errors
 /// The file that cannot be read.
 pub fn style(own: &str) -> Result<String> {
-    ["tokens.css", "header/header.css", "pages.css", own].map(source).into_iter().collect()
+    ["styles/tokens.css", "header/header.css", "styles/pages.css", own].map(source).into_iter().collect()
 }
 
-/// A source of this package.
+/// A file below `static`.
 ///
 /// # Errors
 /// It cannot be read.
@@ -265,7 +265,7 @@ fn prune(out: &Path) -> Result<()> {
 /// Puts words, names of files and the present chapter into the pages, and writes what the search reads.
 fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], lang: Lang) -> Result<()> {
     // The element that wakes figures up is made beside this.
-    let element = sources().join("figure.js").is_file();
+    let element = sources().join("scripts/figure.js").is_file();
     let mut found = Vec::new();
     let mut files: Vec<_> =
         fs::read_dir(out)?.map(|entry| entry.map(|entry| entry.path())).collect::<Result<_, _>>()?;

@@ -33,7 +33,7 @@ fn rows(text: &str) -> BTreeSet<&str> {
 
 /// The attributes, methods and events of the element, from its script.
 fn element() -> [BTreeSet<String>; 3] {
-    let script = source("figure.js");
+    let script = source("scripts/figure.js");
     let (_, observed) = script.split_once("static observedAttributes = [").expect("it says what it observes");
     let (_, passed) = script.split_once("const passed = [").expect("it says what it passes on");
     let listed = |text: &str| {
@@ -93,7 +93,7 @@ fn every_parameter_of_the_frame_is_named() {
 fn every_order_and_every_message_is_named_with_its_fields() {
     let expected = order("fly", "").unwrap_err();
     let (_, verbs) = expected.split_once("expected ").expect("an unknown order is answered with those there are");
-    let said = [source("../web/src/app/embedding.rs"), source("boot.js"), source("loader/start.js")].concat();
+    let said = [source("../web/src/app/embedding.rs"), source("scripts/boot.js"), source("loader/start.js")].concat();
     let told = quoted(&said, "(\"event\", \"").union(&quoted(&said, "event: \"")).copied().collect::<BTreeSet<_>>();
     assert_eq!(told, BTreeSet::from(["error", "event", "height", "progress", "ready", "solved"]));
     for (_, folder) in LANGUAGES {
@@ -118,7 +118,7 @@ fn every_order_and_every_message_is_named_with_its_fields() {
 
 #[test]
 fn views_and_bounds_are_as_the_program_has_them() {
-    let (script, talk) = (source("figure.js"), source("../web/picture/src/embed/talk.rs"));
+    let (script, talk) = (source("scripts/figure.js"), source("../web/picture/src/embed/talk.rs"));
     assert!(script.contains("120), 4000)") && talk.contains("const TOLD: u64 = 200;"));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");

@@ -14,15 +14,16 @@ pub mod manual;
 pub mod book;
 mod csp;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use switchyard_picture::text::Lang;
 use switchyard_places::in_lang;
 
 /// Both languages with the names of their folders.
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];
 
-/// Where the sources of this package are. `SWITCHYARD_SOURCES` names those of another checkout.
+/// The folder `static`. `SWITCHYARD_SOURCES` names that of another checkout.
 #[must_use]
 pub fn sources() -> PathBuf {
-    std::env::var_os("SWITCHYARD_SOURCES").map_or_else(|| env!("CARGO_MANIFEST_DIR").into(), PathBuf::from)
+    let own = || Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("it lies in web/site").join("static");
+    std::env::var_os("SWITCHYARD_SOURCES").map_or_else(own, PathBuf::from)
 }
