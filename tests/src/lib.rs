@@ -1,4 +1,11 @@
-//! The soak tests, as a library that runs on every host.
+//! What tests share with the programs `soak` and `paint`: runs under random faults, and a browser to steer.
 
-#[cfg(not(target_arch = "wasm32"))]
+#![cfg(not(target_arch = "wasm32"))]
+
 pub mod soak;
+#[cfg(feature = "e2e")]
+pub mod browsers;
+#[cfg(feature = "e2e")]
+pub mod harness;
+#[cfg(feature = "e2e")]
+pub mod page;

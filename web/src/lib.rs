@@ -8,7 +8,7 @@
 //!
 //! # The map
 //!
-//! A layer uses only those before it, and the modules within a layer form no cycle; `tests/tests/layers.rs` holds both.
+//! A layer uses only those before it, and the modules within a layer form no cycle; `tests/suite/layers.rs` holds both.
 //!
 //! | layer | what it is |
 //! | --- | --- |

@@ -2,7 +2,7 @@
 //!
 //! A setting gets a note when the rest of the scenario rules its effect out, whatever the seed. Two kinds get none: a setting
 //! that waits for an event, as a disruption budget does for a drain, and an attribute that another policy would read, as a task's
-//! priority under `fcfs`. The law of effect, `tests/tests/effect`, holds the rules against runs.
+//! priority under `fcfs`. The law of effect, `tests/suite/effect`, holds the rules against runs.
 
 mod fields;
 mod policies;

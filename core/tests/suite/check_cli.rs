@@ -63,7 +63,7 @@ fn json_has_the_order_with_its_points_and_no_control_character() {
 
 #[test]
 fn solve_answers_every_kind_about_histories_and_stores() {
-    let oracles = include_str!("../../history/tests/oracles.json");
+    let oracles = include_str!("../../../tests/oracles/history.json");
     let (code, out, _) = call("solve", oracles);
     assert_eq!((code, out.lines().count()), (0, switchyard_history::cases::kinds().count()), "{out}");
     for (document, line) in serde_json::Deserializer::from_str(oracles).into_iter::<Value>().zip(out.lines()) {

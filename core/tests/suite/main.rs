@@ -7,7 +7,6 @@
 
 #![allow(clippy::unwrap_used)]
 
-mod catalogue;
 mod check_cli;
 mod cli;
 mod cluster_cli;

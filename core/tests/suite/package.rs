@@ -26,8 +26,16 @@ fn each_package_includes_its_licences_and_every_file_that_is_compiled_in() {
     let mut seen = 0;
     for package in folders.filter(|folder| folder.join("Cargo.toml").exists()) {
         let compiled = compiled_in(&package.join("src")).into_iter().map(|path| format!("static/{path}"));
-        for path in compiled.inspect(|_| seen += 1).chain(["LICENSE-MIT", "LICENSE-APACHE"].map(str::to_owned)) {
+        for path in compiled.inspect(|_| seen += 1) {
             assert!(package.join(&path).exists(), "{} has no link to {path}", package.display());
+        }
+        for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
+            let text = fs::read_to_string(core.with_file_name(name)).unwrap();
+            assert!(
+                fs::read_to_string(package.join(name)).is_ok_and(|it| it == text),
+                "{name} of {}",
+                package.display()
+            );
         }
     }
     assert!(seen > 0);

@@ -136,7 +136,7 @@ fn obey(task: Task) -> Result<ExitCode> {
         Task::Interpreter => site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?,
         Task::Bench { only } => bench(root, only)?,
         Task::Soak { seeds, first, protocol, mistakes } => {
-            let mut command = test::soak(root);
+            let mut command = test::soak(root, &[]);
             command.args(mistakes.then_some("mistakes"));
             run(command.args([first.to_string(), seeds.to_string()]).args(protocol))?;
         }

@@ -106,11 +106,11 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
     })
 }
 
-/// The command that runs the program for soaks; its arguments follow.
-pub fn soak(root: &Path) -> Command {
+/// The command that runs the program for soaks, with more `options` for cargo; its arguments follow.
+pub fn soak(root: &Path, options: &[&str]) -> Command {
     let mut command = Command::new("cargo");
     command.current_dir(root).args(["run", "--release", "-q", "-p", "switchyard-tests", "--bin", "soak"]);
-    command.args(["--no-default-features", "--features", "soak", "--"]);
+    command.args(["--no-default-features", "--features", "soak"]).args(options).arg("--");
     command
 }
 
@@ -188,7 +188,8 @@ fn instructions(checks: &mut Checks) {
 
 fn long_soak(checks: &mut Checks) {
     for (seeds, name) in SOAKS {
-        let mut command = soak(checks.root);
+        // The features of `instructions`, so that the core is compiled once for both.
+        let mut command = soak(checks.root, &["--features", "switchyard/cli"]);
         command.args(["0", seeds]).args(name);
         checks.check(&format!("soak, {seeds} seeds of {}", name.unwrap_or("each protocol")), command);
     }

@@ -5,7 +5,7 @@
 //!
 //! # The map
 //!
-//! A module uses only those before it; `tests/tests/layers.rs` holds that.
+//! A module uses only those before it; `tests/suite/layers.rs` holds that.
 //!
 //! | modules | what they are |
 //! | --- | --- |

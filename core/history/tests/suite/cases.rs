@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 use switchyard_history::cases::{kinds, solve};
 
 fn documents() -> Vec<Value> {
-    let documents = serde_json::Deserializer::from_str(include_str!("../oracles.json")).into_iter();
+    let documents =
+        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/history.json")).into_iter();
     documents.map(|document| document.expect("a document")).collect()
 }
 

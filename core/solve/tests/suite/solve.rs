@@ -8,14 +8,14 @@ use switchyard_solve::solve;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
-const CPU_SCHED: &str = include_str!("../../../tests/oracles/cpu_sched.json");
-const REALTIME: &str = include_str!("../../../tests/oracles/realtime.json");
-const PREDICTION: &str = include_str!("../../../tests/oracles/prediction.json");
-const TIMESHARE: &str = include_str!("../../../tests/oracles/timeshare.json");
-const FAIRNESS: &str = include_str!("../../../tests/oracles/fairness.json");
-const BALANCE: &str = include_str!("../../../tests/oracles/balance.json");
-const PLACEMENT: &str = include_str!("../../../tests/oracles/placement.json");
-const QUEUEING: &str = include_str!("../../../tests/oracles/queueing.json");
+const CPU_SCHED: &str = include_str!("../../../../tests/oracles/cpu_sched.json");
+const REALTIME: &str = include_str!("../../../../tests/oracles/realtime.json");
+const PREDICTION: &str = include_str!("../../../../tests/oracles/prediction.json");
+const TIMESHARE: &str = include_str!("../../../../tests/oracles/timeshare.json");
+const FAIRNESS: &str = include_str!("../../../../tests/oracles/fairness.json");
+const BALANCE: &str = include_str!("../../../../tests/oracles/balance.json");
+const PLACEMENT: &str = include_str!("../../../../tests/oracles/placement.json");
+const QUEUEING: &str = include_str!("../../../../tests/oracles/queueing.json");
 
 pub fn documents(text: &str) -> Vec<Value> {
     serde_json::Deserializer::from_str(text).into_iter().map(|document| document.expect("a document")).collect()

@@ -6,7 +6,7 @@ use switchyard_solve::solve;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
-const PREDICTION: &str = include_str!("../../../tests/oracles/prediction.json");
+const PREDICTION: &str = include_str!("../../../../tests/oracles/prediction.json");
 
 #[test]
 fn periodic_tasks_that_make_no_sense_are_errors_in_their_place() {

@@ -27,7 +27,7 @@ fn assert_expected(kind: &str, case: &Value, expected: &Value) {
 #[test]
 fn published_vectors_are_met() {
     let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../tests/oracles/kube.json")).into_iter::<Value>();
+        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
     let mut met = 0;
     for document in documents.map(|document| document.expect("a document")) {
         let kind = document["kind"].as_str().unwrap().strip_prefix("kube/").unwrap();
@@ -614,7 +614,7 @@ fn the_autoscaler_multiplies_pods_by_the_ratio() {
 #[test]
 fn what_makes_no_sense_is_an_error_in_its_place() {
     let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../tests/oracles/kube.json")).into_iter::<Value>();
+        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
     let documents: Vec<Value> = documents.map(|document| document.expect("a document")).collect();
     let case = |kind: &str, plugin: &str| {
         let of_kind = documents.iter().find(|document| document["kind"] == format!("kube/{kind}")).unwrap();

@@ -10,8 +10,8 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Every case with its kind.
 fn cases() -> Vec<(Value, Value)> {
-    let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../tests/oracles/protocols.json")).into_iter::<Value>();
+    let documents = serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/protocols.json"))
+        .into_iter::<Value>();
     let of = |document: Value| {
         let cases = document["cases"].as_array().unwrap().clone();
         cases.into_iter().map(move |case| (document["kind"].clone(), case))

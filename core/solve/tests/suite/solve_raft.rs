@@ -9,7 +9,7 @@ use switchyard_solve::solve;
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn document(kind: &str) -> Value {
-    let text = include_str!("../../../tests/oracles/raft.json");
+    let text = include_str!("../../../../tests/oracles/raft.json");
     let mut documents =
         serde_json::Deserializer::from_str(text).into_iter::<Value>().map(|document| document.expect("a document"));
     documents.find(|document| document["kind"] == kind).expect("the file has this kind")

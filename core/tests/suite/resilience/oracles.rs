@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn cases() -> Vec<(String, Value)> {
-    let documents =
-        serde_json::Deserializer::from_str(include_str!("../../oracles/resilience.json")).into_iter::<Value>();
+    let documents = serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/resilience.json"))
+        .into_iter::<Value>();
     let of = |document: Value| {
         document["cases"]
             .as_array()

@@ -7,19 +7,10 @@
 //! frame of the page is all of it: the simulation, the painter, and ten times a second the panels. Ends with an error when
 //! an aim is missed.
 
-#[path = "../../../tests/e2e/browsers.rs"]
-mod browsers;
-#[allow(dead_code)]
-#[path = "../../../tests/e2e/harness.rs"]
-mod harness;
-#[allow(dead_code)]
-#[path = "../../../tests/e2e/page.rs"]
-mod page;
 mod line;
 mod load;
 
 use anyhow::{Context, Result, ensure};
-use harness::{Page, visit};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -28,6 +19,7 @@ use switchyard::clock::Time;
 use switchyard::link;
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
+use switchyard_tests::harness::{self, Page, visit};
 use tokio::time::sleep;
 
 /// How often the page and the plain script take turns.

@@ -1,6 +1,8 @@
 //! Chinese names and summaries of the policies, by the key of their table entry; English stands in the core's tables.
 
 mod resilience;
+#[cfg(test)]
+mod catalogue;
 
 use super::{Lang, pseudo};
 use switchyard::consensus::ControlPolicy;

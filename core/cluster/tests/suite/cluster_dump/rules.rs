@@ -13,7 +13,7 @@ const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
 fn vectors(plugin: &str) -> Vec<Value> {
     let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
+        serde_json::Deserializer::from_str(include_str!("../../../../../tests/oracles/kube.json")).into_iter::<Value>();
     let cases = documents.flat_map(|document| each(&document.unwrap()["cases"]).to_vec());
     let cases: Vec<_> = cases.filter(|case| case["plugin"] == plugin).collect();
     assert!(!cases.is_empty(), "{plugin}");

@@ -54,7 +54,7 @@ autoscale: {{services: [{{service: web, class: requests, max: 20, metric: {metri
 #[test]
 fn the_published_cases_come_out_of_the_running_system() {
     let documents =
-        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
+        serde_json::Deserializer::from_str(include_str!("../../../../../tests/oracles/kube.json")).into_iter::<Value>();
     let hpa = documents.map(Result::unwrap).find(|document| document["kind"] == "kube/hpa").unwrap();
     let cases = hpa["cases"].as_array().unwrap();
     assert_eq!(cases.len(), 6);

@@ -9,7 +9,7 @@ use crate::harness::{Page, few, visit, visit_under};
 
 /// The start and every lesson.
 fn pages() -> Vec<&'static str> {
-    let contents = include_str!("../../../static/learn/en/SUMMARY.md");
+    let contents = include_str!("../../static/learn/en/SUMMARY.md");
     contents.lines().filter_map(|line| line.split_once("](")?.1.strip_suffix(".md)")).collect()
 }
 

@@ -3,11 +3,7 @@
 //!
 //! A run is followed for a moment only: that long runs are bounded is tested where the bound is.
 
-#![cfg(not(target_arch = "wasm32"))]
-
-#[path = "hostile/changed.rs"]
 mod changed;
-#[path = "hostile/markup.rs"]
 mod markup;
 
 use changed::{changed, pack, unpack, within};

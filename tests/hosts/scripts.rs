@@ -91,5 +91,5 @@ fn a_mistake_stops_the_run_at_the_same_event_and_names_its_line() {
     if std::env::var_os("BLESS").is_some() {
         return std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/golden/script-errors.txt"), found).unwrap();
     }
-    assert_eq!(found, include_str!("../../golden/script-errors.txt"));
+    assert_eq!(found, include_str!("../golden/script-errors.txt"));
 }

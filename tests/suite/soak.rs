@@ -1,5 +1,4 @@
 //! The whole system under random faults: 500 seeds a protocol here, 2,000 under `--all`, any number by `cargo xtask soak --seeds N`.
-#![cfg(not(target_arch = "wasm32"))]
 
 use switchyard::trace::Invariant;
 use switchyard::world::World;

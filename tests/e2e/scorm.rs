@@ -32,7 +32,7 @@ async fn packed(page: &Page, tools: &Path, name: &str) -> Result<Server> {
     let folder = scratch()?.join(name);
     let zip = folder.with_extension("zip");
     fs::write(&zip, BASE64_STANDARD.decode(page.ask::<String>(read, vec![]).await?)?)?;
-    let script = root()?.join("tests/tests/e2e/scorm/unpack.mjs");
+    let script = root()?.join("tests/e2e/scorm/unpack.mjs");
     let unpacked = Command::new("node").args([&script, tools, &zip, &folder]).output()?;
     ensure!(unpacked.status.success(), "{}", String::from_utf8_lossy(&unpacked.stderr));
     Server::start(&folder, 0)

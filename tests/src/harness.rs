@@ -92,7 +92,7 @@ impl Page {
         page.size(1440, 900).await?;
         // The bench of painting shares this file, and is no test.
         if cfg!(test) && !is_all() {
-            page.before_pages(include_str!("throttle.js")).await?;
+            page.before_pages(include_str!("harness/throttle.js")).await?;
         }
         // Most tests look closer at the whole cluster, and count on times: they meet the page as a returning visitor.
         page.before_pages("for (const [key, is] of [['closer', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
@@ -130,7 +130,7 @@ impl Page {
     /// In pages that are opened from here on, each animation frame stands for `step_ms`, and only the time passes that
     /// [`Page::grant`] allows.
     pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
-        self.before_pages(&format!("const STEP = {step_ms};\n{}", include_str!("clock.js"))).await
+        self.before_pages(&format!("const STEP = {step_ms};\n{}", include_str!("harness/clock.js"))).await
     }
 
     /// Lets so much more time pass on the [`Page::virtual_clock`].

@@ -4,8 +4,6 @@
 //! use each other in a circle. The file of a layer counts among the modules of its folder; any other module may lend its own
 //! items to its parts, as a component does to the files that continue its `impl`. Comments and unit tests do not count.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;

@@ -1,6 +1,6 @@
 //! The scenarios on which a field is tried, from `situations.yaml`.
 
-use crate::fields::Field;
+use super::fields::Field;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
@@ -42,7 +42,7 @@ struct Situation {
 
 impl Book {
     pub fn read() -> Self {
-        let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/effect/situations.yaml"));
+        let text = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/suite/effect/situations.yaml"));
         switchyard::scenario::from_text(&text.expect("the file is beside this one"))
             .unwrap_or_else(|error| panic!("{error}"))
     }

@@ -10,10 +10,6 @@
 //! By default a reader's main paths run. `cargo xtask test --all` takes the published build, and adds the tests that are marked
 //! `#[ignore = "with --all"]`, and every width, theme and page of which `few` otherwise takes a sample.
 
-mod browsers;
-mod harness;
-mod page;
-
 mod newcomer;
 mod pictures;
 mod present;
@@ -71,3 +67,5 @@ mod site;
 mod shots;
 mod firefox;
 mod trunk;
+
+use switchyard_tests::{harness, page};

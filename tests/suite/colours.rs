@@ -1,5 +1,4 @@
 //! The page's colours, read from its style sheet: terms and classes differ under colour blindness too, and text is legible.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeMap;
 

@@ -3,11 +3,8 @@
 //! Equal fingerprints show that the core's other tests would repeat in wasm; `cargo xtask test --all` runs them there. What a
 //! fingerprint does not show is reading, where `usize` has 32 bits, the stack is small, and memory ends at 4 GB.
 
-#[path = "hosts/limits.rs"]
 mod limits;
-#[path = "hosts/parsing.rs"]
 mod parsing;
-#[path = "hosts/scripts.rs"]
 mod scripts;
 
 use std::fmt::Write as _;

@@ -3,8 +3,8 @@
 //!
 //! A family joins by a line in the test at the end.
 
-#![cfg(not(target_arch = "wasm32"))]
-
+use super::{policy_name, policy_summary};
+use crate::text::{Lang, scenario_title};
 use std::fs;
 use std::path::Path;
 use switchyard::admit::Admit;
@@ -20,15 +20,6 @@ use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
 use switchyard::standby::Standby;
-
-const CHINESE: &str = concat!(
-    include_str!("../../../web/picture/src/text/policy.rs"),
-    include_str!("../../../web/picture/src/text/policy/resilience.rs")
-);
-const TITLES: &str = concat!(
-    include_str!("../../../web/picture/src/text/scenario.rs"),
-    include_str!("../../../web/picture/src/text/scenario/resilience.rs")
-);
 
 /// What is missing of one entry, in words.
 struct Gaps(Vec<String>);
@@ -52,15 +43,8 @@ fn is_one_sentence(summary: &str) -> bool {
     summary.ends_with('.') && !inner.contains(". ") && (20..=200).contains(&summary.chars().count())
 }
 
-/// The line of the table of Chinese texts that begins with this key: name and summary.
-fn chinese(key: &str) -> Option<(&'static str, &'static str)> {
-    let (_, rest) = CHINESE.split_once(&format!("\"{key}\","))?;
-    let mut texts = rest.split('"').skip(1).step_by(2);
-    Some((texts.next()?, texts.next()?))
-}
-
 fn check<F: Slot>(gaps: &mut Gaps) {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("policies/src").join(F::NAME);
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/policies/src").join(F::NAME);
     for (place, entry) in F::TABLE.iter().enumerate() {
         let Entry { key, summary, source, .. } = *entry;
         let leaf = fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();
@@ -71,13 +55,9 @@ fn check<F: Slot>(gaps: &mut Gaps) {
         let tests = leaf.split_once("#[cfg(test)]").map_or("", |(_, tests)| tests);
         gaps.unless(tests.contains("#[test]") && tests.contains("assert"), key, "it has no case of its own");
         gaps.unless(is_one_sentence(summary), key, "its summary is not one sentence");
-        let both = chinese(&format!("{}/{key}", F::NAME));
-        gaps.unless(
-            both.is_some_and(|(name, line)| !name.is_empty() && line.ends_with('。')),
-            key,
-            "it has no Chinese",
-        );
-        let titled = |name: &&str| TITLES.contains(&format!("\"{name}\","));
+        let (name, line) = (policy_name::<F>(Lang::Zh, entry), policy_summary::<F>(Lang::Zh, entry));
+        gaps.unless(!name.is_empty() && line.ends_with('。'), key, "it has no Chinese");
+        let titled = |name: &&str| scenario_title(Lang::Zh, name).is_some();
         let names = SCENARIOS.iter().map(|(name, _)| *name).filter(titled);
         let others: Vec<_> = beside::<F>(place).map(|entry| entry.key).collect();
         let mut shown = names.filter(|name| shows::<F>(name, key, &others));
@@ -106,6 +86,4 @@ fn gaps_are_noticed() {
     assert_eq!(docs("//! One.\n//! Two.\nuse x;\n//! Three.\n"), "One. Two.");
     assert!(is_one_sentence("Gives each task to the next node in turn: needs to know nothing."));
     assert!(!is_one_sentence("Gives each task to the next node. Needs to know nothing.") && !is_one_sentence("Turns."));
-    assert_eq!(chinese("balance/nobody"), None);
-    assert_eq!(chinese("balance/random").map(|(name, _)| name), Some("随机"));
 }

@@ -59,7 +59,7 @@ fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
 fn outputs(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, String>> {
     let mut all = BTreeMap::new();
     if let Some(packages) = packages {
-        let script = root()?.join("tests/tests/e2e/converters/convert.mjs");
+        let script = root()?.join("tests/e2e/converters/convert.mjs");
         if let Some(said) = converted(text, Command::new("node").arg(script).arg(packages))? {
             all.extend(serde_json::from_str::<BTreeMap<String, String>>(&said)?);
         }

@@ -25,7 +25,7 @@ fn a_link_keeps_numbers_of_more_than_32_bits() {
 #[wasm_bindgen_test(unsupported = test)]
 fn a_file_of_each_format_opens() {
     macro_rules! released {
-        ($($name:literal),+) => { [$(($name, &include_bytes!(concat!("../../released/", $name))[..])),+] };
+        ($($name:literal),+) => { [$(($name, &include_bytes!(concat!("../released/", $name))[..])),+] };
     }
     let files = released![
         "1/imports/compose.yaml",

@@ -61,7 +61,7 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
 async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
     let own = Assignment::parse(OWN).map_err(anyhow::Error::msg)?;
     let mine = own.code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]")?)?;
-    let log = include_str!("../../released/1/codes.txt").lines().nth(4).unwrap_or_default();
+    let log = include_str!("../released/1/codes.txt").lines().nth(4).unwrap_or_default();
     visit("class_table", async |page| {
         page.load("embed/guide/en/class.html").await?;
         page.fill("class-text", &format!("Name\tCode\n=A\t{log}\t{mine}\n<b>B</b>\t{log}\nC\t{}", &log[..40])).await?;

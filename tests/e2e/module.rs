@@ -334,7 +334,7 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
 #[ignore = "with --all"]
 fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result<()> {
     let Some(compiler) = needed("TypeScript", tools::node_file(tools::TYPESCRIPT)?) else { return Ok(()) };
-    let shapes = root()?.join("tests/tests/e2e/module/shapes.mjs");
+    let shapes = root()?.join("tests/e2e/module/shapes.mjs");
     let entry = folder()?.join("node.js");
     let Some(source) = node(&folder()?, &[&shapes.to_string_lossy(), &entry.to_string_lossy()])? else { return Ok(()) };
     ensure!(

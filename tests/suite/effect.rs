@@ -3,8 +3,6 @@
 //! `fields` walks the schema, so a new field or policy parameter is tried without a line here. If no situation in
 //! `situations.yaml` lets it matter, the test names it. `EFFECT=PREFIX` tries only the fields whose paths begin so.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 mod fields;
 mod outcome;
 mod situations;

@@ -1,10 +1,8 @@
 //! Still figures: what is drawn natively of six runs, each kind, as it was judged by eye. The browser draws the same bytes:
 //! the end-to-end tests compare what the page saves with these files.
 //!
-//! A change shows as a difference of files that any browser opens. `BLESS=1 cargo test -p switchyard-tests --test figures`
+//! A change shows as a difference of files that any browser opens. `BLESS=1 cargo test -p switchyard-tests --test suite figures::`
 //! writes them anew; then they are to be looked at.
-
-#![cfg(not(target_arch = "wasm32"))]
 
 use roxmltree::{Document, Node};
 use std::fs;

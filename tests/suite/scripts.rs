@@ -1,7 +1,5 @@
 //! The example scripts against the built-in policies of the same name, on the built-in scenarios.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 use serde_json::Value;
 use switchyard::builtin::SCENARIOS;
 use switchyard::clock::Time;

@@ -1,0 +1,12 @@
+//! The native tests that span the workspace: `cargo test -p switchyard-tests --test suite soak::`.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod colours;
+mod effect;
+mod figures;
+mod hostile;
+mod layers;
+mod scripts;
+mod soak;
+mod transcripts;
