@@ -207,8 +207,6 @@ fn cycle(before: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// `a b:a c:a,b`: names, each with those it waits for.
     fn graph(text: &str) -> Result<Graph, Fault> {

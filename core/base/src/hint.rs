@@ -38,8 +38,6 @@ pub fn cut(text: &str, shown: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::hint;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn near_words_are_offered_and_far_ones_are_not() {

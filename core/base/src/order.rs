@@ -122,8 +122,6 @@ pub fn nearest_rank(count: u64, percent: u64) -> u64 {
 mod tests {
     use super::{Sort as _, sort_by_key, unsigned};
     use crate::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn it_is_the_stable_sort_of_the_library() {

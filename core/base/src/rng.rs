@@ -68,8 +68,6 @@ impl Rng {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn streams_differ_by_name_and_repeat_by_seed() {

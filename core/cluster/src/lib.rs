@@ -53,6 +53,3 @@ pub use why::{Bar, Row, Why, Zone};
 
 /// A made-up cluster of twelve nodes in three zones, with pods that are pending.
 pub const EXAMPLE: &str = switchyard_base::static_text!("clusters/shop.yaml");
-
-#[cfg(all(test, target_arch = "wasm32"))]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -154,8 +154,6 @@ impl<R> Sessions<R> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn stamp(session: u32, serial: u32, unanswered: u32) -> Stamp {
         Stamp { session: SessionId(session), serial, unanswered }

@@ -302,4 +302,7 @@ fn counted(count: usize, one: &str, many: &str) -> String {
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]
+#[macro_use]
+extern crate switchyard_support;
+#[cfg(all(test, target_arch = "wasm32"))]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

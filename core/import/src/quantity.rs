@@ -103,8 +103,6 @@ pub(super) fn bytes(node: &Node) -> Result<f64, ReadError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn read(text: &str) -> Result<f64, String> {
         let node = switchyard_base::yaml::parse(text).expect("it is YAML");

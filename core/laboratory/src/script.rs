@@ -264,8 +264,6 @@ mod tests {
     use super::*;
     use switchyard_session::builtin;
     use switchyard_world::view::View;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_storm_over_members_that_change_is_a_valid_script() {

@@ -37,8 +37,6 @@ fn without_a_pair<T: Clone>(items: &[T], holds: &mut dyn FnMut(&[T]) -> bool) ->
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn what_is_needed_stays_and_nothing_else() {

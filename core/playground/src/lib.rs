@@ -25,6 +25,3 @@ pub mod optimum;
 pub mod homework;
 pub mod class;
 pub mod markup;
-
-#[cfg(all(test, target_arch = "wasm32"))]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -638,6 +638,3 @@ fn is_one<T: From<u8> + PartialEq>(n: &T) -> bool {
 fn default_class() -> String {
     "tasks".to_owned()
 }
-
-#[cfg(all(test, target_arch = "wasm32"))]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

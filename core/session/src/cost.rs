@@ -122,8 +122,6 @@ impl Sink for Count {
 mod tests {
     use super::*;
     use crate::builtin;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn kinds_of_workers_keep_their_proportion() {

@@ -150,8 +150,6 @@ fn io_error(error: csv::Error) -> std::io::Error {
 mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn seconds_are_written_as_floats_are() {

@@ -273,13 +273,14 @@ fn not_json(error: &serde_json::Error) -> Problem {
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]
+#[macro_use]
+extern crate switchyard_support;
+#[cfg(all(test, target_arch = "wasm32"))]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn every_document_has_its_line_and_every_case_its_place() {

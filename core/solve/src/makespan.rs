@@ -57,8 +57,6 @@ fn greedy(machines: usize, lengths: &[u64]) -> u64 {
 #[cfg(test)]
 mod tests {
     use crate::solve;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn answer(case: &str) -> String {
         solve(&format!(r#"{{"kind": "cpu_sched/parallel_makespan", "cases": [{case}]}}"#)).text

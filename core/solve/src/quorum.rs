@@ -71,8 +71,6 @@ fn voters(cfg: &Given, names: &mut Vec<String>) -> Result<ReplicaSet, Problem> {
 #[cfg(test)]
 mod tests {
     use crate::solve;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn what_makes_no_sense_is_an_error_in_its_place() {

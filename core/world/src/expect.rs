@@ -157,8 +157,6 @@ fn walk(data: &impl Serialize, path: &str) -> Option<f64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn an_expectation_is_printed_with_its_label_and_unit() {

@@ -283,8 +283,6 @@ pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
 mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn percentiles_are_nearest_rank() {

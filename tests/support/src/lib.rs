@@ -2,3 +2,7 @@
 
 pub mod growth;
 pub mod scope;
+
+/// With `#[macro_use] extern crate`, this takes the place of `#[test]`: the same tests then run in a browser.
+#[cfg(target_arch = "wasm32")]
+pub use wasm_bindgen_test::wasm_bindgen_test as test;

@@ -308,8 +308,6 @@ fn counted(cluster: &Cluster, template: &Template, name: &str) -> Option<Resourc
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_curve_is_straight_between_its_points_and_level_beyond() {

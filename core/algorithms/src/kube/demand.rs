@@ -91,8 +91,6 @@ pub(super) fn check(quantities: &Quantities, path: &str) -> Result<(), Invalid> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn quantities(of: &[(&str, i64)]) -> Quantities {
         of.iter().map(|(resource, amount)| ((*resource).to_owned(), *amount)).collect()

@@ -178,8 +178,6 @@ fn by_usage(
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     const TOLERANCE: Tolerance = Tolerance { up: 0.1, down: 0.1 };
 

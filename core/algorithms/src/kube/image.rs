@@ -58,8 +58,6 @@ impl<'a> Locality<'a> {
 #[cfg(test)]
 mod tests {
     use super::with_tag;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn an_image_without_a_tag_is_the_latest() {

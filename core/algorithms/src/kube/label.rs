@@ -182,8 +182,6 @@ impl FromIterator<Requirement> for Selector {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn each_operator_compares_as_its_name_says() {

@@ -208,8 +208,6 @@ impl Profile {
 #[cfg(test)]
 mod tests {
     use super::Sampling;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn fewer_nodes_are_looked_at_the_more_there_are() {

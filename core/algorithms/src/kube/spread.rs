@@ -334,8 +334,6 @@ pub(super) fn normalize(scores: &mut [i64]) {
 #[cfg(test)]
 mod tests {
     use super::rounded;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn halves_are_rounded_up_and_nothing_below_them() {

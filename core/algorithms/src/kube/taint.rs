@@ -118,8 +118,6 @@ impl From<&Taint> for Reason {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn taint(value: &str, effect: Effect) -> Taint {
         Taint { key: "class".into(), value: value.into(), effect }

@@ -1,6 +1,4 @@
 use super::*;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn quantities(cpu: i64, memory: i64) -> Quantities {
     [("cpu".to_owned(), cpu), ("memory".to_owned(), memory)].into()

@@ -75,8 +75,6 @@ impl Tournament {
 mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn it_knows_what_a_look_at_every_place_finds() {

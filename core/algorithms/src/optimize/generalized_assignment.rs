@@ -207,8 +207,6 @@ fn whole(thousandths: i64) -> i64 {
 mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn by_hand(cost: &[Vec<i64>], load: &[Vec<u64>], free: &mut [u64], job: usize) -> Option<i64> {
         if job == cost[0].len() {

@@ -146,8 +146,6 @@ fn sufferage_round(time: &[Vec<u64>], mapping: &mut Mapping, left: &[usize]) -> 
 #[cfg(test)]
 mod tests {
     use super::{Rule, map};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Worked out by hand.
     #[test]

@@ -86,8 +86,6 @@ fn cycle(needs: &[Vec<usize>], waits: &[usize]) -> Cycle {
 #[cfg(test)]
 mod tests {
     use super::{Cycle, start_order};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_wave_waits_for_the_longest_way_and_the_order_only_for_its_needs() {

@@ -157,8 +157,6 @@ impl Network<'_> {
 mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// The least cost of sending unit after unit, tried in every way.
     fn by_hand(units: &[usize], room: &mut [u64], cost: &[Vec<Option<i64>>]) -> Option<i128> {

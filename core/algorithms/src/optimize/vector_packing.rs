@@ -244,8 +244,6 @@ impl Filling<'_> {
 mod tests {
     use super::{Budget, Completion, Meter};
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Whether each item can go to some bin, tried in every way.
     fn fits(items: &[Vec<u64>], room: &mut [Vec<u64>]) -> bool {

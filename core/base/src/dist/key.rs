@@ -36,8 +36,6 @@ impl KeySampler {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn popularity_falls_with_the_rank() {

@@ -157,8 +157,6 @@ mod tests {
     use super::*;
     use crate::rng::Rng;
     use std::collections::VecDeque;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn it_is_the_queue_of_the_library() {

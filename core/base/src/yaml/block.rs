@@ -191,8 +191,6 @@ fn simple(text: &str) -> Option<Value<'_>> {
 mod tests {
     use super::*;
     use crate::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     const SAMPLE: &str = "\
 kind: List

@@ -230,8 +230,6 @@ mod tests {
     use super::*;
     use crate::{Payload, Term};
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_run_behaves_as_its_instances_do_one_by_one() {

@@ -132,8 +132,6 @@ mod tests {
     use super::*;
     use crate::ControlPolicy;
     use switchyard_base::policy::Value;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_defaults_of_the_table_are_those_of_the_protocol() {

@@ -6,8 +6,6 @@ use crate::{
     RequestId, Stamp, Term,
 };
 use switchyard_base::ids::ReplicaId;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 type Server = Raft<u32, ()>;
 

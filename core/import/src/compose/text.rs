@@ -62,8 +62,6 @@ pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
 mod tests {
     use super::*;
     use switchyard_base::yaml::parse;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn lengths_of_time_are_sums() {

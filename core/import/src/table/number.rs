@@ -219,8 +219,6 @@ pub(super) fn unit(word: &str) -> Option<f64> {
 #[cfg(test)]
 mod tests {
     use super::{HOUR, Numerals, Unread};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn learnt(cells: &[&str]) -> Numerals {
         let mut numerals = Numerals::UNCLEAR;

@@ -2,8 +2,6 @@
 
 use switchyard_import::open_mapped;
 use switchyard_import::table::{Chooser, ColumnMap, read_mapped};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const ORDERS: &str = "Tilaus;Saapui;Kesto (ms);Huom\nA;0;2;x\nB;1;4,5;y\n";
 

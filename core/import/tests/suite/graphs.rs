@@ -1,8 +1,6 @@
 //! DOT graphs as tools write them: which way their arrows point, and what their vertices are called.
 
 use switchyard_import::{Format, Imported, open, open_as};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// `name<those before it`, one word each, in the order of the file.
 fn shown(imported: &Imported) -> String {

@@ -3,8 +3,6 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::open;
 use switchyard_scenario::{Binding, Io, Scenario};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[track_caller]
 fn wrong(name: &str, bytes: &[u8], expected: &str) {

@@ -5,8 +5,6 @@ use std::fmt::Write;
 use switchyard_base::clock::Duration;
 use switchyard_import::{Imported, open};
 use switchyard_scenario::{EvictionDelay, Scenario, ServiceKind, Unsatisfied};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn read(text: &str) -> Imported {
     let imported = open("k.yaml", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));

@@ -5,8 +5,6 @@ use switchyard_base::ids::TaskId;
 use switchyard_import::{Imported, open};
 use switchyard_scenario::TaskSpec;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[track_caller]
 fn read(log: &str) -> Imported {

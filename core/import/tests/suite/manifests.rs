@@ -9,8 +9,6 @@ use switchyard_scenario::{
 };
 use switchyard_world::view::View;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn read(name: &str, text: &str) -> Imported {
     let imported = open(name, text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));

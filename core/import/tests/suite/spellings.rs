@@ -2,8 +2,6 @@
 
 use switchyard_import::open;
 use switchyard_scenario::Scenario;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// One small file of each format, with a letter beyond ASCII in each.
 const FILES: [(&str, &str); 7] = [

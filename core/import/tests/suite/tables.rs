@@ -5,8 +5,6 @@ use switchyard_import::{open, table};
 use switchyard_scenario::TaskSpec;
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Each task as `name arrival length priority`, and the notes.
 fn read(text: &str) -> (Vec<String>, Vec<String>) {

@@ -6,8 +6,6 @@ use switchyard_import::{Imported, open, table};
 use switchyard_scenario::{Scenario, TaskSpec};
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn imported(text: &str) -> Imported {
     let imported = open("jobs.txt", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));

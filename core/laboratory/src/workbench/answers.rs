@@ -88,8 +88,6 @@ fn is_object_of(value: &Value, fits: fn(&Value) -> bool) -> bool {
 mod tests {
     use super::*;
     use serde_json::json;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn only_integers_beyond_64_bits_are_quoted() {

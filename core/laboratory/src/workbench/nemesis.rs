@@ -107,8 +107,6 @@ pub(super) fn faults(test: &Test, seed: u64) -> Vec<Fault> {
 mod tests {
     use super::*;
     use std::collections::BTreeSet;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn partitions_of_7_nodes_have_4_shapes() {

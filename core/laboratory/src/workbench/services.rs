@@ -137,8 +137,6 @@ fn apply<'r>(request: &'r Value, held: Option<&Value>, creates: bool) -> Option<
 mod tests {
     use super::*;
     use std::collections::BTreeSet;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn write(services: &mut Services, service: usize, sender: &str, key: &str, value: u64) {
         services.answer(Time::ZERO, service, sender, &json!({"type": "write", "key": key, "value": value})).unwrap();

@@ -6,8 +6,6 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_history::workload::{Process, Rules};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[derive(Default)]
 struct Flood {

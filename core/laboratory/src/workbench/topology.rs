@@ -48,8 +48,6 @@ impl Topology {
 #[cfg(test)]
 mod tests {
     use super::Topology::{Grid, Line, Total, Tree};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn neighbours_come_in_the_order_of_maelstrom() {

@@ -5,8 +5,6 @@ use switchyard_base::policy::Family as _;
 use switchyard_consensus::Consensus;
 use switchyard_diagram::{Judged, Language, Recording};
 use switchyard_laboratory::{Counterexample, Exploration, Limits, Subject, builtins};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn open(text: &str) -> Subject {
     Subject::open(text).unwrap()

@@ -6,4 +6,7 @@ mod lab;
 mod progress;
 
 #[cfg(target_arch = "wasm32")]
+#[macro_use]
+extern crate switchyard_support;
+#[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

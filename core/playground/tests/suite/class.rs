@@ -4,8 +4,6 @@ use switchyard_playground::class::{Class, CodeVerdict};
 use switchyard_playground::markup::Lang;
 use switchyard_scenario::{Step, from_text};
 use switchyard_session::exercise::{Assignment, puzzle};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const LOG: &str = "SY1.log.dI16pi3JIQoAIAwF0Lv8vCKCwauIYYhgMmxr4t11sPh47YANFUlBGMK6PnbGpYjiIVONxaL6A7WnBnk";
 const ELECTION: &str = "SY1.election.THGV5nXJKxIAEBRA0b3crPgkWzGCIAgISObt3VjAi2dOupRNxC4Mu_U6z-dwiFHK6xWQ_AC8ehjH";

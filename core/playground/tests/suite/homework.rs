@@ -3,8 +3,6 @@
 use serde_json::Value;
 use switchyard_playground::homework::{Homework, HomeworkOptions};
 use switchyard_playground::markup::Lang;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const TABLE: &str = "P1 0 8 3 20\nP2 1 4 1 9\nP3 2 9 4 30\nP4 4 5 2 14\nP5 7 2 5 25";
 

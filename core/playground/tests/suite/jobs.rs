@@ -3,8 +3,6 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_playground::jobs::table::{self, Column, Fault};
 use switchyard_playground::jobs::{Discipline, Job, Plan, Rules};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Name, arrival, burst, priority.
 fn jobs(rows: &[(&str, u64, u64, Option<i32>)]) -> Vec<Job> {

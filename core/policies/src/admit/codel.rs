@@ -81,8 +81,6 @@ impl Admitter for Codel {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn drops_close_up_by_the_root_and_the_count_resumes() {

@@ -58,8 +58,6 @@ impl Admitter for Gcra {
 #[cfg(test)]
 mod tests {
     use crate::admit::admitted;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn it_decides_as_a_token_bucket() {

@@ -46,8 +46,6 @@ impl Admitter for Bucket {
 #[cfg(test)]
 mod tests {
     use crate::admit::admitted;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_place_is_free_when_an_attempt_leaves() {

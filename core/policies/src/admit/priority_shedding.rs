@@ -52,8 +52,6 @@ impl Admitter for Shedder {
 #[cfg(test)]
 mod tests {
     use crate::admit::admitted;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn low_priorities_go_first_but_for_the_reserve() {

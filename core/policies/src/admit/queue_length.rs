@@ -33,8 +33,6 @@ impl Admitter for TailDrop {
 #[cfg(test)]
 mod tests {
     use crate::admit::admitted;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_last_place_is_given() {

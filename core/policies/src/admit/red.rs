@@ -63,8 +63,6 @@ impl Admitter for Red {
 #[cfg(test)]
 mod tests {
     use crate::admit::admitted;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_count_spaces_drops_evenly() {

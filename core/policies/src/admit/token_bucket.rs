@@ -61,8 +61,6 @@ impl Admitter for Bucket {
 #[cfg(test)]
 mod tests {
     use crate::admit::admitted;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn ten_tenths_are_a_token() {

@@ -239,8 +239,6 @@ impl Balancer for Bandit {
 mod tests {
     use super::*;
     use crate::balance::drive::{Driver, nodes, request};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn every_arm_is_a_balancer() {

@@ -85,8 +85,6 @@ impl Balancer for BoundedLoad {
 mod tests {
     use super::*;
     use crate::balance::drive::{Driver, about, nodes};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn bounds_are_the_papers() {

@@ -66,8 +66,6 @@ mod tests {
     use crate::balance::Request;
     use crate::balance::drive::{Driver, nodes, request};
     use switchyard_base::ids::RegionId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Nashville to Los Angeles; poles; the date line.
     #[test]

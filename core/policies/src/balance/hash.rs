@@ -49,8 +49,6 @@ impl RingHash {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// The check values of the catalogue of CRCs, of xxHash's and clandestined's tests, and of Envoy's ring.
     #[test]

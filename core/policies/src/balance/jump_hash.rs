@@ -63,8 +63,6 @@ pub fn jump(mut key: u64, buckets: u32) -> u32 {
 mod tests {
     use super::*;
     use crate::balance::drive::{Driver, about, nodes};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// The vectors of go-jump, made by the paper's C++, and of ClickHouse.
     #[test]

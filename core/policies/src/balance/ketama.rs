@@ -89,8 +89,6 @@ fn address(server: &str) -> (&str, &str) {
 mod tests {
     use super::*;
     use crate::balance::drive::{Driver, about, nodes};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn servers(count: usize) -> Vec<NodeState> {
         let mut nodes = nodes(&vec![1; count]);

@@ -101,8 +101,6 @@ pub(super) fn nearest_first(localities: &mut [Locality], distance: impl Fn(Regio
 #[cfg(test)]
 mod tests {
     use super::{health, percents};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn percents_sum_to_100() {

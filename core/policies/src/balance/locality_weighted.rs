@@ -78,8 +78,6 @@ mod tests {
     use crate::balance::NodeState;
     use crate::balance::drive::{nodes, shares};
     use switchyard_base::ids::RegionId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// A hundred nodes of weight 1 in X, so many of them up, and a hundred of weight 2 in Y.
     fn two_regions(up: usize) -> Vec<NodeState> {

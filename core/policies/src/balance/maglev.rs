@@ -117,8 +117,6 @@ pub fn table(fillers: &[Filler], slots: u64) -> Vec<usize> {
 mod tests {
     use super::*;
     use crate::balance::drive::{Driver, about, nodes};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn filled(hosts: &[(&str, u32)], slots: u64) -> Vec<usize> {
         table(&by_name(hosts, slots), slots)

@@ -80,8 +80,6 @@ fn stretch<'a>(members: &[&'a NodeState], mut place: u64) -> Option<&'a NodeStat
 mod tests {
     use crate::balance::NodeState;
     use crate::balance::drive::{Driver, about, nodes};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn picks(nodes: &[NodeState]) -> String {
         let mut driver = Driver::new("modulo_hash");

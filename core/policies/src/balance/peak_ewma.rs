@@ -143,8 +143,6 @@ mod tests {
     use crate::balance::drive::{Driver, nodes};
     use switchyard_base::clock::{Duration, SECOND, Time};
     use switchyard_base::ids::NodeId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     const DECAY: Duration = Duration::from_secs(10);
 

@@ -110,8 +110,6 @@ pub(super) fn distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize) -> Ve
 mod tests {
     use super::*;
     use crate::balance::drive::{Driver, nodes, request, shares};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_less_loaded_of_two_is_chosen_and_the_most_loaded_never() {

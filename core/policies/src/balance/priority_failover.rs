@@ -94,8 +94,6 @@ mod tests {
     use crate::balance::Request;
     use crate::balance::drive::{Driver, nodes, request};
     use switchyard_base::ids::RegionId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Envoy's tables, by health.
     #[test]

@@ -55,8 +55,6 @@ fn score(name: &str, weight: u32, key: &str) -> f64 {
 mod tests {
     use crate::balance::NodeState;
     use crate::balance::drive::{Driver, about, nodes};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn numbered(count: usize) -> Vec<NodeState> {
         let mut nodes = nodes(&vec![1; count]);

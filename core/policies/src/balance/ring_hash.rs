@@ -102,8 +102,6 @@ pub fn ring(hash: RingHash, hosts: &[(NodeId, &str, u32)], minimum: u64, maximum
 mod tests {
     use super::*;
     use crate::balance::drive::{Driver, about, nodes};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn places(hash: RingHash, hosts: &[(&str, u32)], minimum: u64) -> Vec<(u64, u16)> {
         let hosts: Vec<_> = (0..).map(NodeId).zip(hosts).map(|(id, (name, weight))| (id, *name, *weight)).collect();

@@ -83,8 +83,6 @@ impl Balancer for WeightedLeastRequest {
 #[cfg(test)]
 mod tests {
     use crate::balance::drive::{Driver, nodes};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Deadlines of a at 1/2, 1, 3/2, ...; of b at 1, 2, ...: a alone, then both at once, a having its turn later.
     #[test]

@@ -72,8 +72,6 @@ pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Optio
 mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn whole_gangs_that_fit_alone_all_start_and_never_share_a_slot() {

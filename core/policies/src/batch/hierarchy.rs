@@ -154,8 +154,6 @@ impl Usage<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     const CPU: Amounts = [1, 0, 0];
 

@@ -120,8 +120,6 @@ impl Reservation {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn cpu(cpu: u32) -> Resources {
         Resources { cpu, memory: 0, disk: 0 }

@@ -51,8 +51,6 @@ impl Monitor for Chen {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_late_heartbeat_moves_the_deadline_by_its_share() {

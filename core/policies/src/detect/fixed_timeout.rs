@@ -44,8 +44,6 @@ impl Monitor for Timeout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_silence_counts_from_the_arrival() {

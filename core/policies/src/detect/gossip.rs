@@ -108,8 +108,6 @@ impl Membership for Gossip {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn old_news_revives_only_a_forgotten_member() {

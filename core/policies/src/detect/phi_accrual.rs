@@ -131,8 +131,6 @@ mod tests {
         testing::built,
     };
     use switchyard_base::clock::Time;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_silence_until_phi_is_8() {

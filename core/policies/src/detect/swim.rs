@@ -260,8 +260,6 @@ pub fn first_detection(members: f64) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn only_a_new_generation_outlives_a_confirmation() {

@@ -57,8 +57,6 @@ impl Gate for Aimd {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn it_rises_by_one_and_falls_by_a_tenth() {

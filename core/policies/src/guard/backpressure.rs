@@ -49,8 +49,6 @@ impl Gate for Credits {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn an_attempt_that_timed_out_keeps_its_credit() {

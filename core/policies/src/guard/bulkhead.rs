@@ -45,8 +45,6 @@ impl Gate for Bulkhead {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_full_bulkhead_refuses_or_lets_wait() {

@@ -130,8 +130,6 @@ impl Gate for Breaker {
 #[cfg(test)]
 mod tests {
     use crate::guard::passed;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn old_failures_leave_the_window_and_a_failed_trial_opens_it_again() {

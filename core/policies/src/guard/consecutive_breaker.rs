@@ -133,8 +133,6 @@ impl Gate for Breaker {
 #[cfg(test)]
 mod tests {
     use crate::guard::passed;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_success_starts_the_count_again_unless_a_ratio_decides() {

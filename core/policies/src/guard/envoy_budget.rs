@@ -50,8 +50,6 @@ impl Gate for Budget {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_limit_is_rounded_down_and_has_a_floor() {

@@ -71,8 +71,6 @@ impl Gate for Budget {
 #[cfg(test)]
 mod tests {
     use crate::guard::passed;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn five_requests_pay_for_a_retry_and_the_reserve_returns() {

@@ -81,8 +81,6 @@ impl Gate for Gradient {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_limit_changes_once_a_window() {

@@ -52,8 +52,6 @@ impl Gate for Throttle {
 #[cfg(test)]
 mod tests {
     use crate::guard::passed;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn retries_need_more_than_half_of_the_bucket() {

@@ -82,8 +82,6 @@ impl Healer for Canary {
 mod tests {
     use crate::heal::{Signal, healed};
     use switchyard_base::{clock::Duration, ids::NodeId};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_slower_a_failing_and_a_silent_canary_are_rolled_back() {

@@ -56,8 +56,6 @@ impl Healer for Consecutive {
 mod tests {
     use crate::heal::{Signal, healed};
     use switchyard_base::{clock::Duration, ids::NodeId};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn slow_answers_eject_up_to_the_limit() {

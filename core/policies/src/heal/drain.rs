@@ -44,8 +44,6 @@ impl Healer for Drain {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn one_worker_is_drained_at_a_time() {

@@ -53,8 +53,6 @@ impl Healer for Migrate {
 #[cfg(test)]
 mod tests {
     use crate::heal::healed;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn tasks_move_from_the_gap_on() {

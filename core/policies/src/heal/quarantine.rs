@@ -33,8 +33,6 @@ impl Healer for Quarantine {
 mod tests {
     use crate::heal::{Signal, healed};
     use switchyard_base::ids::TaskId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_first_loss_is_forgiven() {

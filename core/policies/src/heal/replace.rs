@@ -53,8 +53,6 @@ impl Healer for Replace {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_worker_that_returns_is_kept_and_the_stock_runs_out() {

@@ -79,8 +79,6 @@ impl Healer for Restart {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn waits_double_and_the_budget_puts_a_restart_off() {

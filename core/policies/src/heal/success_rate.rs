@@ -90,8 +90,6 @@ impl Healer for SuccessRate {
 mod tests {
     use crate::heal::{Signal, healed};
     use switchyard_base::{clock::Duration, ids::NodeId};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn one_bad_worker_of_five_goes_and_two_stay() {

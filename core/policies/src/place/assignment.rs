@@ -63,8 +63,6 @@ impl Placer for Assignment {
 mod tests {
     use crate::place::mapping::places;
     use switchyard_base::ids::NodeId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_long_task_has_the_fast_node_though_the_short_one_came_first() {

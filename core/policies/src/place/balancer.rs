@@ -38,8 +38,6 @@ impl Placer for Balancer {
 mod tests {
     use crate::place::PlacePolicy;
     use crate::place::pack::{decide, node, request};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn it_places_nothing_itself() {

@@ -45,8 +45,6 @@ impl Placer for BestFit {
 #[cfg(test)]
 mod tests {
     use crate::place::pack::pack;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn takes_the_tightest_gap() {

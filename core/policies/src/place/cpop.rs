@@ -23,8 +23,6 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 mod tests {
     use crate::place::plan::places;
     use switchyard_base::ids::NodeId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// The second and the last are the critical path, 6.25 long, and stay on the fast node; the first, which would end there at
     /// 6.7 s, ends on the slow one at 6.4 s.

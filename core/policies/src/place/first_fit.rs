@@ -43,8 +43,6 @@ impl Placer for FirstFit {
 #[cfg(test)]
 mod tests {
     use crate::place::pack::pack;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn fills_nodes_one_after_the_other() {

@@ -50,8 +50,6 @@ mod tests {
     use crate::balance::NodeState;
     use crate::place::pack::{decide, node, request};
     use switchyard_base::candidate::Verdict;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn two_tasks_share_the_fast_node_and_the_third_takes_the_slow_one() {

@@ -24,8 +24,6 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 mod tests {
     use crate::place::plan::places;
     use switchyard_base::ids::NodeId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Ranks 4.8, 6.25 and 0.75: the fast node has the second until 3 s, then the first until 6.2 s, before the slow one
     /// would end it; so the last ends sooner on the slow one, at 5 s.

@@ -61,8 +61,6 @@ mod tests {
     use switchyard_base::clock::{Duration, Time};
     use switchyard_base::ids::NodeId;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn takes_what_is_worth_most_together() {

@@ -112,8 +112,6 @@ mod tests {
     use switchyard_algorithms::kube::{Container, Node, PodTemplate, Quantities, Scheduler};
     use switchyard_base::ids::Resources;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn spreads_or_packs_as_the_strategy_says() {

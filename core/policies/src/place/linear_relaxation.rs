@@ -71,8 +71,6 @@ mod tests {
     use crate::balance::NodeState;
     use crate::place::pack::{decide, node, request};
     use switchyard_base::candidate::Verdict;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn what_is_split_goes_where_there_is_room_and_the_bound_tells_what_that_costs() {

@@ -26,8 +26,6 @@ mod tests {
     use crate::balance::NodeState;
     use crate::place::pack::{decide, node, request};
     use switchyard_base::candidate::Verdict;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn two_cheap_nodes_do_for_one_that_is_dear() {

@@ -23,8 +23,6 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 mod tests {
     use crate::place::mapping::places;
     use switchyard_base::ids::NodeId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_short_ones_go_first_and_the_long_one_waits() {

@@ -48,8 +48,6 @@ impl Placer for NextFit {
 #[cfg(test)]
 mod tests {
     use crate::place::pack::pack;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn never_looks_back_while_there_is_a_next_node() {

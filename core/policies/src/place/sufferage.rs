@@ -23,8 +23,6 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 mod tests {
     use crate::place::mapping::places;
     use switchyard_base::ids::NodeId;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_fast_node_goes_to_the_task_that_would_lose_most() {

@@ -26,8 +26,6 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 mod tests {
     use crate::place::pack::{decide, node, pack, request};
     use switchyard_base::candidate::Verdict;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn two_nodes_do_where_rules_of_thumb_open_three() {

@@ -46,8 +46,6 @@ impl Placer for WorstFit {
 #[cfg(test)]
 mod tests {
     use crate::place::pack::pack;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn spreads() {

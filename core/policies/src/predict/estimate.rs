@@ -44,8 +44,6 @@ mod tests {
     use crate::predict::{Features, PredictPolicy};
     use switchyard_base::clock::Duration;
     use switchyard_base::policy::Value;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_task_is_as_long_as_its_owner_says() {

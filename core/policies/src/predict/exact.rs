@@ -35,8 +35,6 @@ mod tests {
     use crate::predict::Features;
     use crate::predict::tests::{features, read};
     use switchyard_base::clock::Duration;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn every_task_is_what_it_is() {

@@ -71,8 +71,6 @@ impl Predictor for ExponentialAverage {
 mod tests {
     use crate::predict::tests::{features, read};
     use switchyard_base::clock::Duration;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_average_of_the_book() {

@@ -142,8 +142,6 @@ impl Predictor for LeastSquares {
 mod tests {
     use super::*;
     use crate::predict::tests::{features, read};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// NIST StRD, Norris: x, y; certified intercept −0.262323073774029 and slope 1.00211681802045.
     const NORRIS: [(f64, f64); 36] = [

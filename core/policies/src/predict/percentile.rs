@@ -81,8 +81,6 @@ impl Predictor for Percentile {
 mod tests {
     use crate::predict::tests::{features, read};
     use switchyard_base::clock::Duration;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn percentiles_are_nearest_rank() {

@@ -143,8 +143,6 @@ impl QueueDiscipline for Cfs {
 mod tests {
     use super::*;
     use crate::queue::one_worker::{item, read, run, shown};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);

@@ -28,8 +28,6 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_machine::{gantt, promised};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn every_task_has_a_reservation() {

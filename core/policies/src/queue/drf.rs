@@ -44,8 +44,6 @@ fn dominant(held: &Amounts, total: &Amounts) -> Share {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_machine::on;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Section 4.1: 9 processors and 18 GB; tasks of A need <1, 4>, those of B <3, 1>.
     #[test]

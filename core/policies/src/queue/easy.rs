@@ -26,8 +26,6 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_machine::{gantt, promised};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_short_task_fills_the_gap_before_the_first() {

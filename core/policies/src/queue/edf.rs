@@ -30,8 +30,6 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn an_earlier_deadline_takes_over() {

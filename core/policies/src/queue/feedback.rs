@@ -106,8 +106,6 @@ impl QueueDiscipline for Feedback {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Stallings, table 9.5.
     #[test]

@@ -113,8 +113,6 @@ mod tests {
     use super::*;
     use crate::queue::kinetic::tests::{agrees_with_a_search, any_item};
     use crate::queue::one_worker::{gantt, item};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Stallings, table 9.5.
     #[test]

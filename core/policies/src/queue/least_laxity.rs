@@ -136,8 +136,6 @@ mod tests {
     use super::*;
     use crate::queue::kinetic::tests::{agrees_with_a_search, any_item};
     use crate::queue::one_worker::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_task_with_the_least_time_to_spare_runs() {

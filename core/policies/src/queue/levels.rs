@@ -150,8 +150,6 @@ pub(super) fn raised(item: &Item, shift: i64) -> Item {
 mod tests {
     use super::*;
     use crate::queue::one_worker::item;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_mark_holds_a_place() {

@@ -69,8 +69,6 @@ impl QueueDiscipline for Lifo {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_newest_runs_first_while_the_queue_is_long() {

@@ -146,8 +146,6 @@ impl QueueDiscipline for Lottery {
 mod tests {
     use crate::queue::one_worker::{item, read, run};
     use crate::queue::{Item, one_worker};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn weighted(jobs: &[(u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);

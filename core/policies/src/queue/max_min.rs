@@ -31,8 +31,6 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_machine::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Who holds how many of 12 processors after the first instant.
     fn shares(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {

@@ -201,8 +201,6 @@ impl QueueDiscipline for Mlfq {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_long_task_sinks_and_a_short_arrival_runs_at_once() {

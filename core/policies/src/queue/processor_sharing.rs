@@ -73,8 +73,6 @@ impl QueueDiscipline for ProcessorSharing {
 mod tests {
     use super::*;
     use crate::queue::one_worker::item;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn those_that_wait_for_memory_wait_in_the_order_of_arrival() {

@@ -42,8 +42,6 @@ fn relative_deadline(item: &Item) -> i64 {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_shorter_period_takes_over_though_a_deadline_is_missed() {

@@ -21,8 +21,6 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_shortest_waiting_task_runs_to_its_end() {

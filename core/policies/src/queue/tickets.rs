@@ -92,8 +92,6 @@ mod tests {
     use super::*;
     use std::collections::BTreeMap;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_holder_is_the_one_that_counting_finds() {

@@ -36,8 +36,6 @@ mod tests {
     use switchyard_base::ids::TaskId;
     use switchyard_base::policy::Family;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_first_of_every_discipline_are_those_of_the_sorted_queue() {

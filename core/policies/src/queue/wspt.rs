@@ -35,8 +35,6 @@ fn for_weight(work: Duration, item: &Item) -> i64 {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::gantt;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_least_work_for_its_weight_runs_first() {

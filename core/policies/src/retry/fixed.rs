@@ -19,8 +19,6 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::retry::delays;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn attempts_count_the_first() {

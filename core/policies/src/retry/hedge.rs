@@ -22,8 +22,6 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::retry::delays;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_failure_sends_the_next_copy_at_once() {

@@ -92,8 +92,6 @@ impl History {
 mod tests {
     use super::*;
     use switchyard_base::clock::Duration;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// After d days the old usage has 2^-d of the weight: it leaves the top tenth after 3.3 days.
     #[test]

@@ -20,8 +20,6 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
 mod tests {
     use crate::{standby::Standby, testing::built};
     use switchyard_base::clock::Time;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn spares_serve() {

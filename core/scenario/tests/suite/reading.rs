@@ -1,8 +1,6 @@
 //! Reading scenarios: what is wrong, where, and what was expected. Each case is a text and the error it must give.
 
 use switchyard_scenario::Scenario;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const NODE: &str = "version: 1\nnodes: [{name: A, cpu: 4}]\n";
 const TASK: &str = "workload: [{tasks: [{work: 1s}]}]\n";

@@ -2,8 +2,6 @@
 
 use switchyard_base::clock::Duration;
 use switchyard_scenario::{Budget, Condition, Image, Portion, Restart, Scenario, UpdateStrategy};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// A scenario of these services, each in its own line from the fourth on.
 fn text(services: &[&str]) -> String {

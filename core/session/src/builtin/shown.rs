@@ -166,8 +166,6 @@ fn having<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_scenario_shows_a_policy_when_its_neighbours_would_break_what_it_says() {

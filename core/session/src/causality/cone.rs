@@ -101,8 +101,6 @@ mod tests {
     use switchyard_base::clock::Time;
     use switchyard_base::ids::{NodeId, TaskId};
     use switchyard_trace::trace::{DropReason, MessageKind, Sink as _};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// What happens: `.` something of its own, `>n` a message to site n, `<k` event k arrives, `xk` event k is lost.
     fn trace(told: &[(u16, &str)]) -> Trace {

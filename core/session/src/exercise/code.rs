@@ -218,8 +218,6 @@ mod tests {
     use crate::link::{Link, decode};
     use crate::session::Session;
     use crate::start::OTHER_CHANCE;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     const RELEASED: &str = include_str!("../../../../tests/released/1/codes.txt");
 

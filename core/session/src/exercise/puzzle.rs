@@ -62,8 +62,6 @@ pub fn verify(text: &str) -> Result<&'static str, Refused> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn only_the_unchanged_code_of_a_solution_holds() {

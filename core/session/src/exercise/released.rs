@@ -58,8 +58,6 @@ mod tests {
     use super::*;
     use crate::exercise::EXERCISES;
     use switchyard_scenario::Scenario;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// What decides whether inputs solve it. What its scenario is called does not.
     fn describe(exercise: &Exercise) -> String {

@@ -104,8 +104,6 @@ mod tests {
     use super::*;
     use switchyard_base::ids::Seq;
     use switchyard_trace::trace::{Rule, Site, Why};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn starts(at: u64, node: u16, task: u32) -> Event {
         let (node, task) = (NodeId(node), TaskId(task));

@@ -58,8 +58,6 @@ const QUANTILES: [f64; 30] = [
 mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn one_run_has_no_interval_and_equal_runs_have_one_without_width() {

@@ -249,8 +249,6 @@ pub(crate) const WORK: usize = FIGURES.len() - 4;
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn the_best_is_marked_unless_all_are_alike() {

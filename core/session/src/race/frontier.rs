@@ -37,8 +37,6 @@ impl Table {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn what_is_dearer_and_no_faster_is_off_the_frontier() {

@@ -61,8 +61,6 @@ pub(super) fn scaled(scenario: &Scenario, factor: f64) -> Result<Scenario, Probl
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn scenario(nodes: &str, workload: &str) -> Scenario {
         Scenario::parse(&format!("version: 1\nuntil: 1h\nnodes: {nodes}\nworkload: {workload}")).unwrap()

@@ -139,8 +139,6 @@ mod tests {
     use super::*;
     use switchyard_base::ids::{NodeId, ReplicaId, Seq};
     use switchyard_trace::trace::Site;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn event(at: u64, kind: EventKind) -> Event {
         Event { seq: Seq(0), at: Time(at), site: Site::Control(ReplicaId(0)), cause: None, kind }

@@ -392,8 +392,6 @@ fn parts(text: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn names(axes: &[&str]) -> Vec<String> {
         let axes: Vec<_> = axes.iter().map(|text| axis(text).unwrap()).collect();

@@ -375,8 +375,6 @@ impl Curves {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Curves of one seed: the means of each lane at the loads 0.1, 0.2, ...
     fn curves(lanes: &[&[f64]]) -> Curves {

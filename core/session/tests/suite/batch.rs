@@ -12,8 +12,6 @@ use switchyard_session::builtin;
 use switchyard_trace::trace::{Incident, JobEvent, Trace};
 use switchyard_world::view::{BatchView, View};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// With late binding, unless the text has policies of its own.
 fn parse(text: &str) -> Scenario {

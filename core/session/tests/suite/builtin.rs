@@ -5,8 +5,6 @@ use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, scenario};
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::expect::{claims, figure};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn end_of(scenario: &Scenario) -> World {
     let mut world = World::new(scenario).expect("built-in scenarios are sound");

@@ -8,8 +8,6 @@ use switchyard_session::builtin;
 use switchyard_session::causality::{Chain, How, Origin, chain, cone};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind, MessageKind, Site};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn run(key: &str, until: u64) -> Session {
     let mut session = Session::new(builtin::scenario(key).unwrap()).unwrap();

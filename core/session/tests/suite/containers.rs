@@ -8,8 +8,6 @@ use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind, Exit, Fingerprint, StopReason, Trace, Verdict};
 use switchyard_world::view::{ContainerStatus, View};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn scenario(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))

@@ -6,8 +6,6 @@ use switchyard_session::builtin;
 use switchyard_trace::trace::{DiskEvent, Event, EventKind, Fingerprint, Invariant, Trace};
 use switchyard_world::view::{DiskFigures, Health, View};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 struct Run {
     view: View,

@@ -8,8 +8,6 @@ use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind, RejectReason, Trace};
 use switchyard_world::view::{TaskStatus, VertexProgress};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const DIAMOND: &str = "
     tasks:

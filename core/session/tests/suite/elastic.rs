@@ -10,8 +10,6 @@ use switchyard_session::builtin;
 use switchyard_trace::trace::{Adjustment, Incident, Trace};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn parse(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))

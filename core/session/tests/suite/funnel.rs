@@ -9,8 +9,6 @@ use switchyard_session::session::Session;
 use switchyard_trace::trace::{EventKind, StopReason, Trace, Verdict, Who};
 use switchyard_world::view::{ContainerStatus, FunnelView};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn run(text: &str) -> (World, Trace) {
     let text = format!("version: 1\n{text}");

@@ -6,8 +6,6 @@ use switchyard_consensus::{Refusal, Role};
 use switchyard_scenario::{Input, ReadWay, Scenario};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn session(control: &str) -> Session {
     let text = format!(

@@ -9,8 +9,6 @@ use switchyard_session::session::Session;
 use switchyard_trace::trace::{DropReason, Event, EventKind, MessageKind, Site, Trace};
 use switchyard_world::view::Health;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn run(text: &str) -> (World, Trace) {
     let mut world = World::new(&scenario(text)).unwrap();

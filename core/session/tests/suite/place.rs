@@ -7,8 +7,6 @@ use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, Rule, Trace, Verdict, Who, Why};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn keys() -> impl Iterator<Item = &'static str> {
     Place::TABLE.iter().map(|entry| entry.key)

@@ -10,8 +10,6 @@ use switchyard_scenario::{All, ChangeWay, Impair, Input, Step};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{DropReason, Event, EventKind, Fingerprint, Trace};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const LOAD: &str = "
 version: 1

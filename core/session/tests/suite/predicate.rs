@@ -9,8 +9,6 @@ use switchyard_trace::trace::{EventKind, Fingerprint};
 use switchyard_world::expect::claims;
 use switchyard_world::view::TaskStatus;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn parse(text: &str) -> Predicate {
     Predicate::parse(text).unwrap_or_else(|mistake| panic!("{text}: {mistake}"))

@@ -10,8 +10,6 @@ use switchyard_trace::trace::{Candidate, Event, EventKind, Invariant, Sink};
 use switchyard_world::expect;
 use switchyard_world::view::{ProbeFigures, View};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn keys() -> impl Iterator<Item = &'static str> {
     Consensus::TABLE[1..].iter().map(|entry| entry.key)

@@ -5,8 +5,6 @@ use switchyard_base::rng::Rng;
 use switchyard_scenario::{Input, Scenario, Slow};
 use switchyard_session::session::Session;
 use switchyard_world::view::{Outcome, Span, Stretch};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const SCENARIO: &str = "
 version: 1

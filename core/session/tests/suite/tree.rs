@@ -10,8 +10,6 @@ use switchyard_session::session::{BranchId, BranchView, Session, UNDO_MAX, UserA
 use switchyard_trace::trace::{EventKind, Fingerprint};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn builtin(key: &str) -> Scenario {
     switchyard_session::builtin::scenario(key).unwrap()

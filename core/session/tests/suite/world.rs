@@ -6,8 +6,6 @@ use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
 use switchyard_trace::trace::{EventKind, Fingerprint, RequeueReason, Trace};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 pub fn scenario(text: &str) -> Scenario {
     Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))

@@ -199,8 +199,6 @@ fn bounded(case: &Given, key: &str, hosts: usize, times: u64) -> Result<(), Prob
 #[cfg(test)]
 mod tests {
     use crate::balance::tests::{assert_error, assert_solved};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn keys_go_where_the_rules_say() {

@@ -67,8 +67,6 @@ fn place(case: &Given, key: &str) -> Result<[f64; 2], Problem> {
 #[cfg(test)]
 mod tests {
     use crate::balance::tests::{assert_error, assert_solved};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn traffic_and_distances_are_the_published_ones() {

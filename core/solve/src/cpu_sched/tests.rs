@@ -13,8 +13,6 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::queue::{Entrance, Item, Left, QueueDiscipline, QueuePolicy};
 use switchyard_scenario::{Binding, Io, Scenario, Source, TaskSpec};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Times in microseconds.
 #[derive(Clone, Debug)]

@@ -3,8 +3,6 @@
 use crate::solve::answers;
 use serde_json::{Value, json};
 use switchyard_solve::solve_with_notes;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// The answer for jobs of (arrival, length), whose priorities and deadlines fall in their order.
 fn answer(policy: &str, params: &Value, jobs: &[(u32, u32)]) -> Value {

@@ -5,8 +5,6 @@
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const CPU_SCHED: &str = include_str!("../../../../tests/oracles/cpu_sched.json");
 const REALTIME: &str = include_str!("../../../../tests/oracles/realtime.json");

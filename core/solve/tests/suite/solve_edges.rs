@@ -3,8 +3,6 @@
 use crate::solve::{answers, cases, documents};
 use serde_json::{Value, json};
 use switchyard_solve::solve;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const PREDICTION: &str = include_str!("../../../../tests/oracles/prediction.json");
 

@@ -6,8 +6,6 @@
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn answer(kind: &str, case: &Value) -> Value {
     let answers = solve(&json!({"kind": format!("kube/{kind}"), "cases": [case]}).to_string());

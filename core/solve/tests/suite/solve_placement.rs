@@ -6,8 +6,6 @@
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// The answers to these cases, and whether all of them were solved.
 fn answers(kind: &str, cases: &[Value]) -> (Vec<Value>, bool) {

@@ -5,8 +5,6 @@
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Every case with its kind.
 fn cases() -> Vec<(Value, Value)> {

@@ -5,8 +5,6 @@
 
 use serde_json::{Value, json};
 use switchyard_solve::solve;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn document(kind: &str) -> Value {
     let text = include_str!("../../../../tests/oracles/raft.json");

@@ -8,8 +8,6 @@ use switchyard::race::{self, Race};
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
 use switchyard::trace::{EventKind, Incident};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// So many requests of 100 ms at once, to one worker.
 fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {

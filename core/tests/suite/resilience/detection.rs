@@ -5,8 +5,6 @@ use switchyard::detect::Detection;
 use switchyard::policy::Family as _;
 use switchyard::scenario::Scenario;
 use switchyard::trace::{EventKind, Incident};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn cluster(detect: &str, script: &str) -> Scenario {
     parse(&format!(

@@ -2,8 +2,6 @@
 
 use super::solve;
 use serde_json::{Value, json};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn cases() -> Vec<(String, Value)> {
     let documents = serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/resilience.json"))

@@ -3,8 +3,6 @@
 use super::{built_in, figures, incidents, parse, trace};
 use switchyard::export::alert_rules;
 use switchyard::trace::{EventKind, Incident};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn each_rule_mends_what_its_scenario_breaks() {

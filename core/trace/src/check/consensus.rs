@@ -230,8 +230,6 @@ mod tests {
     use super::*;
     use switchyard_consensus::raft::{Params, Raft, Setting, SettingRole, Storage};
     use switchyard_consensus::{Boot, Entry, Membership, Outbox, Payload, ReplicaSet, Stamp};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     type Replica = Raft<u32, ()>;
 

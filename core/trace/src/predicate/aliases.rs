@@ -51,8 +51,6 @@ fn rename_ending(name: &str, from: usize, to: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn both_spellings_lead_to_each_other() {

@@ -192,8 +192,6 @@ mod tests {
     use crate::trace::{EventKind, Site};
     use switchyard_base::clock::Time;
     use switchyard_base::ids::{NodeId, TaskId};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn event(seq: u64) -> Event {
         let kind = EventKind::TaskSubmitted { task: TaskId(seq as u32) };

@@ -250,8 +250,6 @@ mod tests {
     use super::*;
     use switchyard_scenario::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES, Scenario};
     use switchyard_trace::predicate::plain_name;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn every_listed_key_has_a_label_and_is_accepted_under_its_plain_name() {

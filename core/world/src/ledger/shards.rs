@@ -65,8 +65,6 @@ impl Ledger {
 mod tests {
     use super::*;
     use crate::ledger::Command;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn a_move_that_comes_late_is_refused() {

@@ -1,8 +1,6 @@
 //! Tests of the commands that the ledger accepts and refuses.
 
 use super::*;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const TASK: TaskId = TaskId(0);
 const A: NodeId = NodeId(0);

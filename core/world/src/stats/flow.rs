@@ -199,8 +199,6 @@ impl Flow {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn averages_over_time_are_exact_across_buckets() {

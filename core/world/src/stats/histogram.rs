@@ -57,8 +57,6 @@ impl Histogram {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn buckets_meet_without_gap_or_overlap() {

@@ -128,8 +128,6 @@ fn count(counts: &mut Vec<u32>, place: usize, more: u32) {
 mod tests {
     use super::*;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn percentiles_of_each_stretch_are_within_a_step_of_the_truth() {

@@ -57,8 +57,6 @@ impl Gatherer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn nothing_is_lost_when_buckets_are_joined() {

@@ -83,8 +83,6 @@ impl Usage {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// One processor of two is in use from 15 ms on, forever.
     fn half(at: Time) -> Meters {

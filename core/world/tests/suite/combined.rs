@@ -4,8 +4,6 @@ use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_world::expect::{claims, figure};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Lets `web` serve the class `a`, without any scaling within a test.
 const SERVED: &str = "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";

@@ -10,8 +10,6 @@ use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn run(text: &str) -> (View, Trace) {
     let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));

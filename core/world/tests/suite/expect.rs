@@ -4,8 +4,6 @@ use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_world::expect::{Claim, claims};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn a_plain_name_works_alone_and_in_a_condition() {

@@ -6,8 +6,6 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, Invariant, Trace, Violation};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn run(text: &str) -> (World, Trace) {
     let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));

@@ -7,8 +7,6 @@ use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, Fingerprint, Trace};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn world(text: &str) -> World {
     World::new(&Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))).unwrap()

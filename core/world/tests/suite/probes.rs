@@ -5,8 +5,6 @@ use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::view::ContainerStatus;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// One service `web` on one node, for so many seconds.
 fn run(service: &str, until: u32) -> (World, Trace) {

@@ -151,8 +151,6 @@ mod tests {
     use super::{Kinds, Meter, complete};
     use crate::optimize::Budget;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Whether each item can go to some bin, tried in every way.
     fn fits(items: &[u64], room: &mut [u64]) -> bool {

@@ -100,8 +100,6 @@ mod tests {
     use crate::optimize::Budget;
     use crate::optimize::job_shop::Operation;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// The least makespan over every order in which operations can be given their places.
     fn least(jobs: &[Vec<Operation>], done: &mut [usize], job_ready: &mut [u64], machine_ready: &mut [u64]) -> u64 {

@@ -3,8 +3,6 @@
 use super::{Edit, cause, cluster, file, node, object, pod, said, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, Fits};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// How many more of a pod fit on a node of 4 cpu.
 fn fits(more: &[Value], new: &Value) -> Fits {

@@ -6,8 +6,6 @@ use switchyard_base::clock::Time;
 use switchyard_cluster::Snapshot;
 use switchyard_import::{Imported, open};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn imported(items: &[Value]) -> Imported {
     open("k.json", &list(items).bytes).unwrap()

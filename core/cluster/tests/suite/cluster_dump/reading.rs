@@ -3,8 +3,6 @@
 use super::{Edit, cluster, file, list, node, object, pod, said};
 use serde_json::json;
 use switchyard_cluster::{EXAMPLE, File, Snapshot, is_dump};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// A node and a pod as `kubectl` prints them, with fields that no answer depends on.
 const PRINTED: &str = "\

@@ -8,8 +8,6 @@ use super::{cluster, each};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use switchyard_cluster::{Change, Phrase, Sentence, Snapshot, Why, listed};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// The rows of the funnel, each with its words in the scheduler's message. Resources are not among them: the scheduler counts
 /// a node once for each that it lacks.

@@ -2,8 +2,6 @@
 
 use super::{Edit, cluster, node, pod, workload};
 use serde_json::{Value, json};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// The first remedy for `web`, as `change: effect`.
 fn first(items: &[Value]) -> String {

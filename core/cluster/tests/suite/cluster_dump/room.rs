@@ -4,8 +4,6 @@ use super::{Edit, ZONE, budget, cluster, file, node, object, pod};
 use serde_json::{Value, json};
 use switchyard_base::rng::Rng;
 use switchyard_cluster::Phrase;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn cpu_is_stranded_where_memory_runs_out() {

@@ -6,8 +6,6 @@ use serde_json::{Value, json};
 use switchyard_algorithms::kube::Plugin;
 use switchyard_base::rng::Rng;
 use switchyard_cluster::{Change, Phrase};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 

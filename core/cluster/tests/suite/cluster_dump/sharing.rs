@@ -3,8 +3,6 @@
 use super::{Edit, REQUIRED, ZONE, budget, file, list, node, object, pod};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, EXAMPLE, File, Names, Phrase, Snapshot, from_link, is_dump, shared, to_link};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// A cluster in which every word that its owners chose has `acme` in it.
 fn private() -> File {

@@ -4,8 +4,6 @@ use super::sharing::{anonymous, answers};
 use super::{Edit, budget, cause, cluster, list, node, pod, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, Detail, WhatIf};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn reporting(object: Value, kind: &str, status: &str) -> Value {
     object.at(&["status", "conditions"], json!([{"type": kind, "status": status, "message": "no way"}]))

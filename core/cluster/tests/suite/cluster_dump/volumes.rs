@@ -4,8 +4,6 @@ use super::sharing::{anonymous, answers};
 use super::{Edit, HOSTNAME, ZONE, cause, cluster, list, node, object, pod, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::Change;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// `a1` in zone `a` has room, `b1` in zone `b` is cordoned.
 fn zones() -> [Value; 2] {

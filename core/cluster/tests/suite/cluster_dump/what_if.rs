@@ -3,8 +3,6 @@
 use super::{Edit, ZONE, budget, cluster, node, pod, said};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, SetbackKind, WhatIf};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Three nodes of 4 cpu, three pods of 1 cpu on the first, and `more`.
 fn three(more: &[Value], change: &Change) -> WhatIf {

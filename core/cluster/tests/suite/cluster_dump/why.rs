@@ -3,8 +3,6 @@
 use super::{Edit, REQUIRED, ZONE, cause, cluster, example, node, object, pod, said};
 use serde_json::{Value, json};
 use switchyard_cluster::Why;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Each remedy as `change → node`.
 fn remedies(why: &Why) -> Vec<String> {

@@ -7,8 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::Term;
 use switchyard_consensus::raft::{FollowReason, ReadRule, Rules, TransferStep, VoteRule, Why};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// What happened, and how often.
 #[derive(Default, Debug)]

@@ -2,8 +2,6 @@
 
 use super::{read, read_all};
 use switchyard_scenario::Condition;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn a_web_application_with_a_database_and_a_cache() {

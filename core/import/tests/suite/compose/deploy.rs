@@ -2,8 +2,6 @@
 
 use super::{Opened, read};
 use switchyard_scenario::{Amounts, Portion, ServiceKind};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn limits_reserve_nothing() {

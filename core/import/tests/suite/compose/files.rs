@@ -2,8 +2,6 @@
 
 use super::{open, read, read_all, refused};
 use switchyard_scenario::{Condition, RestartPolicy};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn files_that_are_included_are_read() {

@@ -3,8 +3,6 @@
 use super::{read, read_all, refused};
 use switchyard_base::clock::Duration;
 use switchyard_scenario::{Condition, RestartPolicy, ServiceKind, Unhealthy};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn during_the_start_period_checks_are_made_every_5_s() {

@@ -2,8 +2,6 @@
 
 use super::{open, read, read_all, refused};
 use switchyard_scenario::RestartPolicy;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn a_variable_without_a_value_is_empty_and_named() {

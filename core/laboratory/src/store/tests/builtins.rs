@@ -3,8 +3,6 @@
 use super::{BUILTINS, answers, judged, marks, shown, tells, verdict};
 use switchyard_diagram::{Judged, Language, Options};
 use switchyard_history::Holds::{No, Yes};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn each_model_keeps_its_promise_and_breaks_a_stronger_one() {

@@ -1,8 +1,6 @@
 //! Reading, writing, errors and bounds.
 
 use super::{BUILTINS, Store, builtin, from_text, store, tells};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn what_is_written_reads_back_and_has_no_defaults() {

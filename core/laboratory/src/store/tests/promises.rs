@@ -5,8 +5,6 @@ use crate::store::Level;
 use crate::store::condition::Condition;
 use std::ops::Range;
 use switchyard_history::Holds;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const CONTROLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 

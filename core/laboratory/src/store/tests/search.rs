@@ -2,8 +2,6 @@
 
 use super::{Store, builtin, from_text, hunt, store, tells, verdict};
 use switchyard_history::Holds;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn the_hunter_shrinks_dynamo_to_a_write_and_two_reads() {

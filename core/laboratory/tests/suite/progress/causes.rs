@@ -4,8 +4,6 @@ use super::{page, run};
 use switchyard_base::clock::Time;
 use switchyard_laboratory::Subject;
 use switchyard_world::progress::Cause;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// 1 task, which arrives at 5 s.
 const TASK: &str = "until: 1m\nnodes: [{count: 1}]\nworkload: [{class: work, tasks: [{arrival: 5s, work: 2s}]}]\n";

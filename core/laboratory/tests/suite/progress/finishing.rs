@@ -4,8 +4,6 @@ use super::{page, run, run_into};
 use switchyard_base::policy::Family as _;
 use switchyard_policies::place::Place;
 use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// More tasks than a session keeps replies for arrive while 2 of 3 control nodes are down, and more after that.
 fn backlog(control: &str, [outage, until]: [u32; 2], tasks: u32) -> String {

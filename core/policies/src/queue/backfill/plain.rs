@@ -6,8 +6,6 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Room for a task that waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

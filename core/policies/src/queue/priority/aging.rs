@@ -122,8 +122,6 @@ mod tests {
     use crate::queue::one_worker::item;
     use crate::queue::ordered::Ordered;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn it_chooses_and_lists_as_a_heap_that_is_searched() {

@@ -7,8 +7,6 @@ use switchyard_policies::batch::gang::{Admission, Gang, starts};
 use switchyard_scenario::{Batch, Distribution, GangAdmission, Scenario};
 use switchyard_trace::trace::JobEvent;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Two gangs that each fit alone, on one to four nodes of random size. `base` has at least two jobs.
 fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {

@@ -2,8 +2,6 @@
 
 use super::{Run, built_in, parse};
 use switchyard_base::clock::{SECOND, Time};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn shares(run: &Run) -> Vec<f64> {
     run.batch().queues.iter().map(|queue| queue.share).collect()

@@ -3,8 +3,6 @@
 use super::{Run, built_in, parse};
 use switchyard_session::race::{Race, setting};
 use switchyard_trace::trace::JobEvent;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn a_reducer_fetches_the_output_of_other_nodes_and_its_part_follows_the_skew() {

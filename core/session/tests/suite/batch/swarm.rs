@@ -5,8 +5,6 @@ use std::collections::BTreeMap;
 use switchyard_base::rng::Rng;
 use switchyard_trace::trace::{EventKind, Fingerprint};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn text(seed: u64) -> String {
     let mut rng = Rng::stream(seed, "jobs");

@@ -6,8 +6,6 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::partition::{Layout, Partitioner, shard_of};
 use switchyard_trace::trace::{Adjustment, EventKind};
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn a_node_that_joins_four_gets_a_fifth() {

@@ -4,8 +4,6 @@ use super::{Run, built_in, parse};
 use serde_json::Value;
 use switchyard_scenario::Scenario;
 use switchyard_trace::trace::{Adjustment, EventKind, ScaleBasis, ScaleLimit};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// The decisions of a run: second, new number, and what asked for it and held it back.
 fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {

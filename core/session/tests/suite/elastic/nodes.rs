@@ -5,8 +5,6 @@ use switchyard_session::race::{self, Race};
 use switchyard_trace::trace::{Adjustment, EventKind, Retirement};
 use switchyard_world::view::Health;
 use switchyard_world::world::World;
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// So many containers of one processor, none of which fits on the scenario's own node.
 fn cluster(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {

@@ -192,8 +192,6 @@ impl World {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn an_outage_lasts_from_the_first_unanswered_write_to_the_next_answer() {

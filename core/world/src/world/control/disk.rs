@@ -144,8 +144,6 @@ mod tests {
     use super::*;
     use switchyard_base::ids::ReplicaId;
     use switchyard_consensus::{AnyWrite, Entries, Entry, Index, Payload, Term, raft};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn vote(term: u64) -> Write {
         AnyWrite::Raft(raft::Write::Vote { current_term: Term(term), voted_for: Some(ReplicaId(0)) })

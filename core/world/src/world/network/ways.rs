@@ -90,8 +90,6 @@ impl Ways {
 #[cfg(test)]
 mod tests {
     use super::*;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
     fn every_way_keeps_its_number_and_its_direction() {

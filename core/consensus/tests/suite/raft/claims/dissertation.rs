@@ -4,8 +4,6 @@
 use crate::raft::cluster::{Cluster, Message, disk, id};
 use switchyard_consensus::raft::{Params, Reads, Timer, VoteRule, Why};
 use switchyard_consensus::{Change, Index, Proposal, Refusal, Request, RequestId, Response, Role};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// So many commands, one after the other.
 fn propose(cluster: &mut Cluster, commands: u32) {

@@ -3,8 +3,6 @@
 use crate::raft::cluster::{Cluster, disk, id};
 use switchyard_consensus::Role;
 use switchyard_consensus::raft::{Appended, Message, Params, Timer};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// "Each server stores a current term number, which increases monotonically over time."
 #[test]

@@ -4,8 +4,6 @@ use crate::raft::cluster::{Cluster, Message, disk, id, set};
 use switchyard_base::clock::Duration;
 use switchyard_consensus::Role;
 use switchyard_consensus::raft::{Message as Raft, Params, Timer, VoteRule, Why};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// "When servers start up, they begin as followers."
 #[test]

@@ -3,8 +3,6 @@
 use crate::raft::cluster::{Cluster, Message, disk, id};
 use switchyard_consensus::Role;
 use switchyard_consensus::raft::{AppendRule, Params, Timer, Why};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// "The leader appends the command to its log as a new entry, then issues AppendEntries RPCs in parallel to each of the
 /// other servers to replicate the entry. When the entry has been safely replicated, the leader applies the entry."

@@ -3,8 +3,6 @@
 use crate::raft::cluster::{Cluster, Message, Storage, disk, id};
 use switchyard_consensus::raft::{Params, SettingRole, Timer, VoteRule, Why};
 use switchyard_consensus::{Index, Role};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// 5.4.1: "the voter denies its vote if its own log is more up-to-date than that of the candidate. [...] the log with the
 /// later term is more up-to-date. If the logs end with the same term, then whichever log is longer."

@@ -3,8 +3,6 @@
 use crate::raft::cluster::{Cluster, id};
 use switchyard_consensus::Role;
 use switchyard_consensus::raft::{Params, Timer};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// "Raft RPCs are idempotent, so this causes no harm."
 #[test]

@@ -6,8 +6,6 @@ use switchyard_consensus::raft::{Params, Timer, Why, Write};
 use switchyard_consensus::{
     Change, Entries, Entry, Index, Membership, Payload, Refusal, ReplicaSet, Response, Role, Term,
 };
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// Three voters with a leader, and `more` that are no members.
 fn grown(more: usize, params: Params) -> Cluster {

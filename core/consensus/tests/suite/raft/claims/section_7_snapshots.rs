@@ -3,8 +3,6 @@
 use crate::raft::cluster::{Cluster, Message, SNAPSHOT_BYTES, disk, id};
 use switchyard_consensus::raft::{Params, Timer, Why};
 use switchyard_consensus::{Change, Flow, Index, Role, Term};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 fn snapshots(every: u64) -> Params {
     Params { snapshot_entries: every, snapshot_chunk_bytes: 30, ..Params::paper() }

@@ -3,8 +3,6 @@
 use crate::raft::cluster::{Cluster, disk, id};
 use switchyard_consensus::raft::{Message, Params, Timer};
 use switchyard_consensus::{Index, Refusal, Response, Role, Term};
-#[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 /// "Raft handles this by having each leader commit a blank no-op entry into the log at the start of its term": from then on it
 /// knows all that is committed, and decides.

@@ -173,8 +173,6 @@ mod tests {
     use super::*;
     use switchyard_base::ids::NodeId;
     use switchyard_base::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// Takes and gives back at random, and after each change searches for one of so many amounts of the two resources.
     fn search_beside_a_plain_list(seed: u64, amounts: [u64; 2]) {
