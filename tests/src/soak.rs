@@ -47,7 +47,6 @@ pub struct Outcome {
 
 impl Outcome {
     /// True when every promise was kept.
-    #[must_use]
     pub fn is_good(&self) -> bool {
         self.completed == TASKS && self.broken.is_none()
     }
@@ -64,7 +63,6 @@ pub struct Report {
 
 impl Report {
     /// What has to happen sometimes, and never did.
-    #[must_use]
     pub fn never(&self) -> Vec<&'static str> {
         self.happened.iter().filter(|(_, count)| **count == 0).map(|(what, _)| *what).collect()
     }
@@ -94,13 +92,11 @@ impl Trial {
     }
 
     /// The two scenarios of a seed: under load, and in a storm.
-    #[must_use]
     pub fn scenarios(self, seed: u64) -> [Scenario; 2] {
         [load::scenario(self, seed), storm::scenario(self, seed)]
     }
 
     /// Runs one seed; `change` is done to the world under load before it begins.
-    #[must_use]
     pub fn run(self, seed: u64, change: impl FnOnce(&mut World)) -> Outcome {
         let [mut load, mut storm] = self.scenarios(seed).each_ref().map(world);
         change(&mut load);
@@ -131,7 +127,6 @@ impl Trial {
     }
 
     /// The first promise that a run breaks, and when, if it is one that the mistake is known to break.
-    #[must_use]
     pub fn harm(self, scenario: &Scenario) -> Option<(Invariant, Time)> {
         let mut world = world(scenario);
         while world.broken().is_none() && world.step(&mut ()) {}
@@ -140,13 +135,11 @@ impl Trial {
     }
 
     /// The first seed whose storm shows the harm of the mistake.
-    #[must_use]
     pub fn hunt(self, mut seeds: Range<u64>) -> Option<(u64, Invariant)> {
         seeds.find_map(|seed| Some((seed, self.harm(&storm::scenario(self, seed))?.0)))
     }
 
     /// The storm of such a seed without the steps that the harm does not need.
-    #[must_use]
     pub fn shrink(self, seed: u64) -> Scenario {
         let mut scenario = storm::scenario(self, seed);
         loop {

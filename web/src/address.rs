@@ -9,26 +9,22 @@ use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
 
 /// The fragment without its `#`; empty when there is none.
-#[must_use]
 pub fn fragment() -> String {
     let hash = location().and_then(|location| location.hash().ok()).unwrap_or_default();
     hash.strip_prefix('#').unwrap_or_default().to_owned()
 }
 
 /// The exercise that the address asks for.
-#[must_use]
 pub fn exercise() -> Option<String> {
     parameter("exercise")
 }
 
 /// The key of the role that the address asks to write a policy for; empty for a bare `write`.
-#[must_use]
 pub fn role() -> Option<String> {
     parameter("write")
 }
 
 /// What may be the key of a scenario: `#KEY`, `#scenario=KEY`, or `?scenario=KEY` where no fragment follows.
-#[must_use]
 pub fn scenario() -> Option<String> {
     match fragment() {
         fragment if fragment.is_empty() => parameter("scenario"),
@@ -45,7 +41,6 @@ fn parameter(name: &str) -> Option<String> {
 }
 
 /// The whole link with `fragment`.
-#[must_use]
 pub fn link(fragment: &str) -> String {
     let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
     let base = href.split('#').next().unwrap_or_default();
@@ -54,7 +49,6 @@ pub fn link(fragment: &str) -> String {
 
 /// Where the site is, as an absolute address with a slash at its end: what a saved figure says of it, which may be nothing,
 /// or the folder above this page's.
-#[must_use]
 pub fn site() -> String {
     if let Some(said) = browser::root().and_then(|root| root.get_attribute("data-site")) {
         return said;
@@ -64,14 +58,12 @@ pub fn site() -> String {
 }
 
 /// The playground's address with `fragment`, from any page.
-#[must_use]
 pub fn playground(fragment: &str) -> String {
     format!("{}play/#{fragment}", site())
 }
 
 /// The playground's address with an exercise. It stands before the `#`, which the run takes, so that it outlasts a reload; only
 /// one that is longer than servers commonly accept stands after it.
-#[must_use]
 pub fn of_exercise(link: &str) -> String {
     const QUERY_MAX: usize = 7_000;
     format!("{}play/{}exercise={link}", site(), if link.len() > QUERY_MAX { '#' } else { '?' })
@@ -79,7 +71,6 @@ pub fn of_exercise(link: &str) -> String {
 
 /// Where teachers read how a figure gets into their page: for who opens a figure's page by itself, without asking for
 /// anything.
-#[must_use]
 pub fn guide(lang: Lang) -> Option<String> {
     let window = browser::window()?;
     let parent = window.parent().ok()??;
@@ -127,7 +118,6 @@ pub async fn prepare() {
 }
 
 /// True when this page is a figure in another.
-#[must_use]
 pub fn is_embedded() -> bool {
     browser::root().is_some_and(|root| root.has_attribute("data-embed"))
 }

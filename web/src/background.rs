@@ -79,7 +79,6 @@ pub enum Sweep {
 
 impl Sweep {
     /// What is known.
-    #[must_use]
     pub fn curves(&self) -> Option<&Rc<Curves>> {
         match self {
             Self::Running(_, curves) | Self::Done(curves) => Some(curves),

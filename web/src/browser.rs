@@ -33,19 +33,16 @@ pub fn fill_screen(fill: bool) {
 }
 
 /// True while a run is presented.
-#[must_use]
 pub fn presents() -> bool {
     root().is_some_and(|root| root.has_attribute("data-present"))
 }
 
 /// True while the page has the whole screen.
-#[must_use]
 pub fn fills_screen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
 /// The width of the window in CSS pixels.
-#[must_use]
 pub fn width() -> f64 {
     let width = window().and_then(|window| window.inner_width().ok());
     width.and_then(|width| width.as_f64()).unwrap_or_default()
@@ -65,25 +62,21 @@ pub fn focus_soon(id: String) {
 }
 
 /// What has the focus; the page as a whole does not count.
-#[must_use]
 pub fn focused() -> Option<Element> {
     document()?.active_element().filter(|element| element.tag_name() != "BODY")
 }
 
 /// True when the focus is within what this selector finds, or nowhere.
-#[must_use]
 pub fn focus_is_in(selector: &str) -> bool {
     focused().is_none_or(|focused| focused.closest(selector).is_ok_and(|found| found.is_some()))
 }
 
 /// True when an element with this id is in the document.
-#[must_use]
 pub fn is_drawn(id: &str) -> bool {
     document().is_some_and(|document| document.get_element_by_id(id).is_some())
 }
 
 /// How high the first element of this kind is with all that is in it, in CSS pixels.
-#[must_use]
 pub fn height_of(selector: &str) -> Option<u32> {
     u32::try_from(element(selector)?.scroll_height()).ok()
 }
@@ -98,7 +91,6 @@ pub fn click(id: &str) {
 
 /// What was chosen in a chooser. After a choice by pointer the keys are the page's again; after a choice by keyboard
 /// the focus stays.
-#[must_use]
 pub fn choice(event: &Event) -> Option<String> {
     let chooser: HtmlSelectElement = event.target()?.dyn_into().ok()?;
     // A browser that cannot tell leaves the focus where it is.
@@ -110,13 +102,11 @@ pub fn choice(event: &Event) -> Option<String> {
 }
 
 /// True where there is room for one part of the page at a time, as on a phone: as style sheets have it.
-#[must_use]
 pub fn is_narrow() -> bool {
     matches_media("(max-width: 639px), (max-width: 1023px) and (max-height: 559px)")
 }
 
 /// True where fingers point.
-#[must_use]
 pub fn is_touched() -> bool {
     matches_media("(pointer: coarse)")
 }
@@ -127,7 +117,6 @@ fn window_px() -> f64 {
 }
 
 /// About how wide the timeline is, in CSS pixels, from the window alone: asking the element would make the browser lay out.
-#[must_use]
 pub fn rail_px() -> f64 {
     let width = window_px();
     // A phone gives it the whole width; elsewhere the other controls of the transport stand beside it.
@@ -136,13 +125,11 @@ pub fn rail_px() -> f64 {
 }
 
 /// The height of the window in CSS pixels.
-#[must_use]
 pub fn height() -> f64 {
     window().and_then(|window| window.inner_height().ok()).and_then(|height| height.as_f64()).unwrap_or(800.0)
 }
 
 /// True where two panels have room side by side.
-#[must_use]
 pub fn is_wide() -> bool {
     let width = window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
     width.unwrap_or(WIDE) >= WIDE
@@ -164,13 +151,11 @@ pub async fn text_of(address: &str) -> Result<String, String> {
 }
 
 /// Milliseconds since the page was opened.
-#[must_use]
 pub fn now_ms() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
 }
 
 /// A moment, in milliseconds since 1970: as people who speak the language of this tag read it, and as machines do.
-#[must_use]
 pub fn moment(ms: u64, tag: &str) -> (String, String) {
     let date = Date::new(&JsValue::from_f64(ms as f64));
     let style = Object::new();
@@ -184,13 +169,11 @@ pub fn moment(ms: u64, tag: &str) -> (String, String) {
 }
 
 /// Today, as file names have it.
-#[must_use]
 pub fn today() -> String {
     String::from(Date::new_0().to_iso_string()).chars().take(10).collect()
 }
 
 /// What the browser says it prefers to speak.
-#[must_use]
 pub fn preferred_language() -> String {
     window().and_then(|window| window.navigator().language()).unwrap_or_default()
 }

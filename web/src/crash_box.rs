@@ -37,7 +37,6 @@ pub fn remember(action: String) {
 }
 
 /// True once the program has broken: from then on nothing may touch its state.
-#[must_use]
 pub fn is_broken() -> bool {
     SHOWN.get()
 }

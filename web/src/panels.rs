@@ -116,7 +116,6 @@ fn tabs(scene: &Scene) -> Vec<Tab> {
 }
 
 /// The panels that this run has something to show in.
-#[must_use]
 pub fn all(scene: &Scene) -> Vec<Tab> {
     // The panel of resilience stays while it is open, and says that there is nothing to show.
     let has = |tab: &Tab| tab.applies(&scene.frame) || (*tab == Tab::Resilience && scene.ui.tab == *tab);

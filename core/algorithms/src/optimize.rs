@@ -70,13 +70,11 @@ pub struct Best<T> {
 
 impl<T> Search<T> {
     /// How far the best answer may be from the optimum.
-    #[must_use]
     pub fn gap(&self) -> Option<u64> {
         self.best.as_ref().map(|best| best.value.abs_diff(self.bound))
     }
 
     /// The best answer, when nothing is better.
-    #[must_use]
     pub fn optimum(&self) -> Option<&Best<T>> {
         self.best.as_ref().filter(|_| self.proved)
     }

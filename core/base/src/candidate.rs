@@ -78,13 +78,11 @@ pub enum Verdict {
 
 impl Candidate {
     /// A node that was weighed; the caller marks the chosen one.
-    #[must_use]
     pub fn node(node: NodeId, score: i64) -> Self {
         Self { who: Who::Node(node), score, verdict: Verdict::Passed }
     }
 
     /// A task that was weighed; the caller marks the chosen one.
-    #[must_use]
     pub fn task(task: TaskId, score: i64) -> Self {
         Self { who: Who::Task(task), score, verdict: Verdict::Passed }
     }

@@ -31,13 +31,11 @@ impl Time {
     pub const NEVER: Self = Self(u64::MAX);
 
     /// The time from `earlier` to here, zero when `earlier` is not earlier.
-    #[must_use]
     pub fn since(self, earlier: Self) -> Duration {
         Duration(self.0.saturating_sub(earlier.0))
     }
 
     /// Seconds since the start.
-    #[must_use]
     pub fn as_secs_f64(self) -> f64 {
         Duration(self.0).as_secs_f64()
     }
@@ -52,32 +50,27 @@ impl Duration {
     pub const SECOND: Self = Self(SECOND);
 
     /// A whole number of seconds.
-    #[must_use]
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs * SECOND)
     }
 
     /// A whole number of milliseconds.
-    #[must_use]
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis * 1_000)
     }
 
     /// The nearest number of microseconds to `secs` seconds; `None` when negative, not finite or beyond [`LONGEST`].
-    #[must_use]
     pub fn from_secs_f64(secs: f64) -> Option<Self> {
         let micros = secs * SECOND as f64;
         (micros >= 0.0 && micros <= LONGEST as f64).then_some(Self((micros + 0.5) as u64))
     }
 
     /// The length in seconds.
-    #[must_use]
     pub fn as_secs_f64(self) -> f64 {
         self.0 as f64 / SECOND as f64
     }
 
     /// True for no time at all.
-    #[must_use]
     pub fn is_zero(self) -> bool {
         self.0 == 0
     }
@@ -158,7 +151,6 @@ impl fmt::Display for BadDuration {
 impl std::error::Error for BadDuration {}
 
 /// Seconds in one of a unit, by its name in small letters.
-#[must_use]
 pub fn unit(name: &str) -> Option<f64> {
     Some(match name {
         "us" | "µs" | "μs" | "usec" | "microsecond" | "microseconds" => 1e-6,

@@ -154,13 +154,11 @@ impl Distribution {
     }
 
     /// Its mean; the longest time there is for a tail so heavy that it has none.
-    #[must_use]
     pub fn mean(&self) -> Duration {
         self.mean_micros().map_or(Duration(LONGEST), micros)
     }
 
     /// Its mean in microseconds and parts of them; `None` for a tail so heavy that it has none.
-    #[must_use]
     pub fn mean_micros(&self) -> Option<f64> {
         Some(match *self {
             Self::Fixed(length) => length.0 as f64,

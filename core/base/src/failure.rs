@@ -54,7 +54,6 @@ impl Failure {
     ];
 
     /// False for the client's own refusals, and where another attempt is of no use.
-    #[must_use]
     pub fn is_retried(self) -> bool {
         let own = matches!(self, Self::BreakerOpen | Self::BudgetSpent | Self::ConcurrencyLimit);
         !own && !matches!(self, Self::Deadline | Self::Quarantined | Self::Cancelled)

@@ -102,31 +102,26 @@ impl Graph {
     }
 
     /// How many vertices there are.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.order.len()
     }
 
     /// True when there are none.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.order.is_empty()
     }
 
     /// Those that a vertex waits for.
-    #[must_use]
     pub fn before(&self, vertex: usize) -> &[u32] {
         self.before.get(vertex)
     }
 
     /// Those that wait for a vertex.
-    #[must_use]
     pub fn after(&self, vertex: usize) -> &[u32] {
         self.after.get(vertex)
     }
 
     /// Every vertex after all those that come before it; among several the lowest number first.
-    #[must_use]
     pub fn order(&self) -> &[u32] {
         &self.order
     }
@@ -136,7 +131,6 @@ impl Graph {
     ///
     /// # Panics
     /// When there is not a weight for each vertex.
-    #[must_use]
     pub fn heaviest(&self, weights: &[u64]) -> Vec<u32> {
         assert_eq!(weights.len(), self.len(), "a weight for each");
         let mut sums = vec![0_u64; self.len()];
@@ -158,7 +152,6 @@ impl Graph {
     }
 
     /// The depth of each vertex: the longest chain of predecessors, 0 without any.
-    #[must_use]
     pub fn levels(&self) -> Vec<u32> {
         let mut levels = vec![0; self.len()];
         for vertex in &self.order {

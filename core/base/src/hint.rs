@@ -2,14 +2,12 @@
 
 /// ` (did you mean "x"?)` for the word of `known` that is a slip for each three letters away from `word`, and two at
 /// most; else nothing.
-#[must_use]
 pub fn hint(word: &str, known: &[&str]) -> String {
     nearest(word, known).map(|other| format!(" (did you mean {other:?}?)")).unwrap_or_default()
 }
 
 /// The word that [`hint`] suggests.
 #[doc(hidden)]
-#[must_use]
 pub fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     // Longer than any known word by more than two slips: not worth comparing.
     if word.len() > 64 {
@@ -21,13 +19,11 @@ pub fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
 }
 
 /// What a message shows of a text that may be long.
-#[must_use]
 pub fn short(text: &str) -> String {
     cut(text, 40)
 }
 
 /// The first `shown` characters of a text, and whether there were more.
-#[must_use]
 pub fn cut(text: &str, shown: usize) -> String {
     match text.char_indices().nth(shown) {
         Some((end, _)) => format!("{}...", &text[..end]),

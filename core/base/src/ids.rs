@@ -14,7 +14,6 @@ macro_rules! id {
 
         impl $name {
             /// The position in the table that belongs to this id.
-            #[must_use]
             pub fn index(self) -> usize {
                 self.0 as usize
             }
@@ -96,13 +95,11 @@ pub struct Resources {
 impl Resources {
     /// Processors, memory and disk, in a type that can hold sums and differences.
     #[inline]
-    #[must_use]
     pub fn amounts<T: From<u32>>(&self) -> [T; 3] {
         [self.cpu, self.memory, self.disk].map(T::from)
     }
 
     /// True when `need` can be taken out of `self`.
-    #[must_use]
     pub fn fits(&self, need: &Self) -> bool {
         need.cpu <= self.cpu && need.memory <= self.memory && need.disk <= self.disk
     }

@@ -136,7 +136,6 @@ pub struct Slider {
 
 impl Slider {
     #[doc(hidden)]
-    #[must_use]
     pub fn new(name: String, [value, min, max]: [f64; 3], is_whole: bool) -> Self {
         Self { name, value, min, max, is_whole }
     }
@@ -210,7 +209,6 @@ impl Record {
     pub const ALL: [Self; 3] = [Self::Task, Self::Node, Self::Metrics];
 
     /// What a script usually calls it.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Task => "task",
@@ -220,7 +218,6 @@ impl Record {
     }
 
     /// The names of its fields.
-    #[must_use]
     pub fn fields(self) -> &'static [&'static str] {
         match self {
             Self::Task => &[
@@ -274,13 +271,11 @@ pub struct Fault {
 
 impl Fault {
     /// An error about a whole line.
-    #[must_use]
     pub fn new(line: u32, message: impl Into<String>) -> Self {
         Self { line, column: 0, message: message.into(), fix: None }
     }
 
     /// The message with its suggestion.
-    #[must_use]
     pub fn sentence(&self) -> String {
         let hint = self.fix.as_ref().map(|(_, meant)| format!(" (did you mean {meant:?}?)"));
         self.message.clone() + &hint.unwrap_or_default()

@@ -113,7 +113,6 @@ pub fn last_first(claims: Vec<(Claim, usize)>) -> Vec<(Claim, usize)> {
 }
 
 /// The rank of a percentile among `count` sorted values, from 1: the first with at least `percent` % of them at or below it.
-#[must_use]
 pub fn nearest_rank(count: u64, percent: u64) -> u64 {
     (count * percent).div_ceil(100).max(1)
 }

@@ -247,13 +247,11 @@ impl<T: Copy> Pending<T> {
     }
 
     /// How many are pending.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.len
     }
 
     /// True when nothing is pending.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }

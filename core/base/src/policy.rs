@@ -36,13 +36,11 @@ pub trait Family: 'static {
     const SCRIPTED: Option<&'static Scripted<Self::Object>> = None;
 
     /// The entry of the policy with this [`Policy::index`], that of a script included.
-    #[must_use]
     fn entry_at(index: usize) -> Option<&'static Entry<Self::Object>> {
         Self::TABLE.get(index).or_else(|| Some(&Self::SCRIPTED.filter(|_| index == script::INDEX)?.entry))
     }
 
     /// The entry of the policy with this key, that of a script included.
-    #[must_use]
     fn entry_of(key: &str) -> Option<&'static Entry<Self::Object>> {
         Self::TABLE.iter().chain(Self::entry_at(script::INDEX)).find(|entry| entry.key == key)
     }
@@ -118,7 +116,6 @@ pub struct Policy<F: Family> {
 
 impl<F: Family> Policy<F> {
     /// The policy called `key` with the defaults of all its parameters; `None` when the table has no such key.
-    #[must_use]
     pub fn new(key: &str) -> Option<Self> {
         let index = F::TABLE.iter().position(|entry| entry.key == key)?;
         let values = Values(F::TABLE[index].params.iter().map(|param| param.kind.default()).collect());
@@ -127,14 +124,12 @@ impl<F: Family> Policy<F> {
 
     /// The policy that a script describes; `None` when the family takes no scripts. A script with an error stops the run
     /// when it is first called.
-    #[must_use]
     pub fn scripted(script: Script) -> Option<Self> {
         let (index, values) = (script::INDEX, Values(Vec::new()));
         F::SCRIPTED.map(|_| Self { index, values, script: Some(script), family: PhantomData })
     }
 
     /// Its script, if it is one.
-    #[must_use]
     pub fn script(&self) -> Option<&Script> {
         self.script.as_ref().filter(|_| self.index == script::INDEX)
     }
@@ -188,31 +183,26 @@ impl<F: Family> Policy<F> {
     }
 
     /// Its table entry.
-    #[must_use]
     pub fn entry(&self) -> &'static Entry<F::Object> {
         F::entry_at(self.index).expect("a policy is made of an entry")
     }
 
     /// Its place in the table; 255 for a script.
-    #[must_use]
     pub fn index(&self) -> usize {
         self.index
     }
 
     /// How scenarios spell it.
-    #[must_use]
     pub fn key(&self) -> &'static str {
         self.entry().key
     }
 
     /// Its parameters' values, in the order of the table entry.
-    #[must_use]
     pub fn values(&self) -> &Values {
         &self.values
     }
 
     /// Makes it.
-    #[must_use]
     pub fn build(&self) -> Box<F::Object> {
         match F::SCRIPTED.zip(self.script()) {
             Some((scripted, script)) => (scripted.build)(script),

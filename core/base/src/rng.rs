@@ -20,7 +20,6 @@ pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
 
 impl Rng {
     /// The stream called `name` of the run with this seed.
-    #[must_use]
     pub fn stream(seed: u64, name: &str) -> Self {
         // FNV-1a over the name, then the generator's own SplitMix64 spreads seed and name over its 256 bits.
         let name = name.bytes().map(u64::from).fold(FNV_START, fnv);
@@ -29,7 +28,6 @@ impl Rng {
 
     /// The stream that belongs to a place and a moment, whatever was drawn before.
     #[inline(never)]
-    #[must_use]
     pub fn at(seed: u64, key: [u64; 2]) -> Self {
         let seeded = |seed| Self(Xoshiro256PlusPlus::seed_from_u64(seed));
         key.into_iter().fold(seeded(seed), |mut rng, part| seeded(rng.bits() ^ part))

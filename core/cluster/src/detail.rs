@@ -18,7 +18,6 @@ macro_rules! details {
             pub const ALL: &'static [Self] = &[$(Self::$key,)*];
 
             /// Its template in English, for [`fill`].
-            #[must_use]
             pub fn english(self) -> &'static str {
                 [$($english,)*][self as usize]
             }
@@ -116,13 +115,11 @@ impl Sentence {
     }
 
     /// The sentence in another language, from what its phrase says there and the templates of details.
-    #[must_use]
     pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
         self.details().fold(phrase, |said, (detail, values)| Detail::after(said, template(detail), values))
     }
 
     /// True when it depends on something that the files lack or that is not simulated, which it names.
-    #[must_use]
     pub fn is_unchecked(&self) -> bool {
         self.details().any(|(detail, _)| detail == Detail::Unchecked)
     }

@@ -61,7 +61,6 @@ pub struct Usage {
 
 impl Snapshot {
     /// The cluster in figures and names.
-    #[must_use]
     pub fn overview(&self) -> Overview {
         let cluster = self.cluster();
         let scalable = self.workloads.iter().filter(|workload| workload.next.controller != Controller::Daemon);

@@ -66,7 +66,6 @@ pub struct File {
 
 /// Whether a file begins like the objects of a running cluster: with a node, with pods on nodes, or with a
 /// `resourceVersion`, which manifests lack. Of a packed file the first 128 kB are enough.
-#[must_use]
 pub fn is_dump(head: &[u8]) -> bool {
     let head = Incoming::new(head).and_then(|file| file.bytes(0)).unwrap_or_default();
     // Without the other bytes, UTF-16 reads like ASCII.
@@ -79,7 +78,6 @@ pub fn is_dump(head: &[u8]) -> bool {
 }
 
 /// Whether a file in a folder is one to read, by its name.
-#[must_use]
 pub fn is_manifest_name(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     [".yaml", ".yml", ".json"].iter().any(|ending| name.trim_end_matches(".gz").ends_with(ending))

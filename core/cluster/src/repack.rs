@@ -53,7 +53,6 @@ type Hold<'a> = (Option<&'a Pod>, Sentence);
 
 impl Snapshot {
     /// Which nodes can be emptied within the disruption budgets, and by which moves.
-    #[must_use]
     pub fn repack(&self) -> Repack {
         let weights = vec![(Plugin::NodeResourcesFit, 1)];
         let profile = Profile { strategy: Strategy::MostAllocated, weights, ..self.scheduler.profile().clone() };

@@ -28,7 +28,6 @@ impl Phrase {
 }
 
 /// A template with values: `{0}` is the first value, and `{0|node|nodes}` the word that goes with it as a count.
-#[must_use]
 pub fn fill(template: &str, values: &[String]) -> String {
     let (mut out, mut rest) = (String::new(), template);
     while let Some((before, (hole, after))) = rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?))) {
@@ -42,7 +41,6 @@ pub fn fill(template: &str, values: &[String]) -> String {
 }
 
 /// The first three of some names, and how many follow.
-#[must_use]
 pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
     match names.split_at_checked(3) {
         Some((first, rest)) if !rest.is_empty() => format!("{} +{}", first.join(", "), rest.len()),
@@ -51,7 +49,6 @@ pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
 }
 
 /// Seconds in the two largest units that they need.
-#[must_use]
 pub fn span(seconds: u64) -> String {
     let (large, unit, small, next) = match seconds {
         0..120 => (seconds, "s", 0, ""),
@@ -74,7 +71,6 @@ macro_rules! phrases {
             pub const ALL: &'static [Self] = &[$(Self::$key,)*];
 
             /// Its template in English, for [`fill`].
-            #[must_use]
             pub fn english(self) -> &'static str {
                 [$($english,)*][self as usize]
             }

@@ -111,7 +111,6 @@ pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
 }
 
 /// The fragment of a link to what [`shared`] wrote; `None` when that is too large for a link.
-#[must_use]
 pub fn to_link(list: &str) -> Option<String> {
     let packed = (list.len() <= UNPACKED_LIMIT).then(|| compress_to_vec_zlib(list.as_bytes(), 6))?;
     Some(format!("{LINK_PREFIX}{}", URL_SAFE_NO_PAD.encode(packed))).filter(|link| link.len() <= LINK_LIMIT)

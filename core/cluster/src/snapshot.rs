@@ -64,7 +64,6 @@ impl From<Sentence> for Refusal {
 
 impl Snapshot {
     /// The scheduler with the nodes as they are and the pods where they are.
-    #[must_use]
     pub fn scheduler(&self) -> &Scheduler {
         &self.scheduler
     }
@@ -80,7 +79,6 @@ impl Snapshot {
     }
 
     /// What the files lack, and what of them is not used.
-    #[must_use]
     pub fn notes(&self) -> &[Sentence] {
         &self.notes
     }

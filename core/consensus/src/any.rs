@@ -26,13 +26,11 @@ impl MessageName {
     }
 
     /// What the literature calls it.
-    #[must_use]
     pub fn name(self) -> &'static str {
         self.entry().0
     }
 
     /// What it is for.
-    #[must_use]
     pub fn purpose(self) -> Purpose {
         self.entry().1
     }
@@ -174,7 +172,6 @@ macro_rules! protocols {
 
         impl AnyNote {
             /// How its protocol numbers terms.
-            #[must_use]
             pub fn numbering(&self) -> Numbering {
                 match self {
                     $(Self::$Name(_) => const { $module::PROFILE.numbering }),+
@@ -255,7 +252,6 @@ macro_rules! protocols {
         impl<C: Value, S: Value> AnyMessage<C, S> {
             /// What kind of message it is.
             #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-            #[must_use]
             pub fn name(&self) -> MessageName {
                 match self {
                     $(Self::$Name(message) => MessageName { protocol: Place::$Name as u8, kind: message.kind() }),+
@@ -263,7 +259,6 @@ macro_rules! protocols {
             }
 
             /// Whether it grants what was asked for, or refuses it; `None` when it is no such answer.
-            #[must_use]
             pub fn grants(&self) -> Option<bool> {
                 match self {
                     $(Self::$Name(message) => message.grants()),+

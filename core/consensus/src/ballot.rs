@@ -15,19 +15,16 @@ impl Ballot {
     pub const NONE: Self = Self(Term(0));
 
     /// The ballot of `owner` in `round`, counted from 1.
-    #[must_use]
     pub const fn new(round: u64, owner: ReplicaId) -> Self {
         Self(Term(round * REPLICAS_MAX as u64 + owner.0 as u64))
     }
 
     /// Its round.
-    #[must_use]
     pub const fn round(self) -> u64 {
         self.0.0 / REPLICAS_MAX as u64
     }
 
     /// The only replica that proposes in it.
-    #[must_use]
     pub const fn owner(self) -> ReplicaId {
         ReplicaId((self.0.0 % REPLICAS_MAX as u64) as u8)
     }

@@ -95,14 +95,12 @@ impl<P: Protocol> Default for Outbox<P> {
 
 impl<P: Protocol> Outbox<P> {
     /// An outbox that drops notes: for runs that are not traced.
-    #[must_use]
     pub fn without_notes() -> Self {
         Self { notes: false, ..Self::default() }
     }
 
     /// An outbox that keeps messages and answers and drops all else: for replicas that live in memory only, in a host that
     /// has no clock and looks at their logs itself.
-    #[must_use]
     pub fn of_messages() -> Self {
         Self { notes: false, whole: false, ..Self::default() }
     }
@@ -125,7 +123,6 @@ impl<P: Protocol> Outbox<P> {
 
     /// False when only messages and answers are kept, so that nothing else need be made.
     #[inline]
-    #[must_use]
     pub fn is_whole(&self) -> bool {
         self.whole
     }
@@ -142,13 +139,11 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Everything, in the order in which it was put in.
-    #[must_use]
     pub fn into_effects(self) -> Vec<Effect<P>> {
         self.effects
     }
 
     /// What is in it.
-    #[must_use]
     pub fn effects(&self) -> &[Effect<P>] {
         &self.effects
     }

@@ -46,7 +46,6 @@ pub struct Entry<C> {
 
 impl<C> Entry<C> {
     /// The host's command; `None` for an entry of the protocol's own.
-    #[must_use]
     pub fn command(&self) -> Option<&C> {
         if let Payload::Command { command, .. } = &self.payload { Some(command) } else { None }
     }
@@ -85,7 +84,6 @@ impl<C> FromIterator<(Stamp, C)> for Batch<C> {
 
 impl<C: Clone> Batch<C> {
     /// The entries, in `term`.
-    #[must_use]
     pub fn in_term(mut self, term: Term) -> Entries<C> {
         Arc::make_mut(&mut self.0).iter_mut().for_each(|entry| entry.term = term);
         Entries::shared(self.0, Some(term))
@@ -94,13 +92,11 @@ impl<C: Clone> Batch<C> {
 
 impl<C> Entries<C> {
     /// No entries, and no allocation.
-    #[must_use]
     pub const fn empty() -> Self {
         Self(Run::Empty)
     }
 
     /// One entry, and no allocation.
-    #[must_use]
     pub const fn one(entry: Entry<C>) -> Self {
         Self(Run::One(entry))
     }
@@ -114,7 +110,6 @@ impl<C> Entries<C> {
 
     /// The term of all of them, where they are known to be commands of one term without looking at each.
     #[inline]
-    #[must_use]
     pub fn commands_of(&self) -> Option<Term> {
         match &self.0 {
             Run::Many { commands_of, .. } => *commands_of,
@@ -186,7 +181,6 @@ impl<C: Clone> Entries<C> {
 
 impl<C: Clone> Entries<C> {
     /// Copies of these.
-    #[must_use]
     pub fn copied(entries: &[Entry<C>]) -> Self {
         match entries {
             [entry] => Self::one(entry.clone()),

@@ -27,7 +27,6 @@ pub struct Suffix<C, S> {
 
 impl<C, S> Suffix<C, S> {
     /// Where the log ends.
-    #[must_use]
     pub fn last(&self) -> Index {
         self.previous.plus(self.entries.len())
     }

@@ -136,7 +136,6 @@ impl Index {
     }
 
     /// How many places this one is behind `earlier`; 0 when it is not.
-    #[must_use]
     pub const fn since(self, earlier: Self) -> u64 {
         self.0.saturating_sub(earlier.0)
     }

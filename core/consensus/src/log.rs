@@ -85,7 +85,6 @@ impl<C> Default for Log<C> {
 
 impl<C> Log<C> {
     /// An empty log whose first entry will follow this one.
-    #[must_use]
     pub const fn after(base_index: Index, base_term: Term) -> Self {
         Self {
             base_index,
@@ -98,25 +97,21 @@ impl<C> Log<C> {
     }
 
     /// The entry before the first: the last that was cut away, or 0.
-    #[must_use]
     pub const fn base_index(&self) -> Index {
         self.base_index
     }
 
     /// The last entry; that of the base when there is none.
-    #[must_use]
     pub const fn last_index(&self) -> Index {
         self.last_index
     }
 
     /// The term of the last entry; that of the base when there is none.
-    #[must_use]
     pub fn last_term(&self) -> Term {
         self.terms.last().map_or(self.base_term, |(_, term)| *term)
     }
 
     /// The term of the entry at `index`; `None` before the base and after the end.
-    #[must_use]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index < self.base_index || index > self.last_index {
             return None;
@@ -126,14 +121,12 @@ impl<C> Log<C> {
     }
 
     /// True when the entry at `index` is there and of this term.
-    #[must_use]
     pub fn matches(&self, index: Index, term: Term) -> bool {
         self.term_at(index) == Some(term)
     }
 
     /// The entry at `index`.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    #[must_use]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
         match self.runs.last() {
             Some((first, Run::Own(entries))) if *first <= index => entries.get((index.0 - first.0) as usize),
@@ -152,20 +145,17 @@ impl<C> Log<C> {
     }
 
     /// The latest membership in the log, and where it stands.
-    #[must_use]
     pub fn membership(&self) -> Option<(Index, Membership)> {
         self.memberships.last().copied()
     }
 
     /// The latest membership at `index` or before.
-    #[must_use]
     pub fn membership_at(&self, index: Index) -> Option<(Index, Membership)> {
         self.memberships.iter().rev().find(|(place, _)| *place <= index).copied()
     }
 
     /// The highest index up to `index` whose term is at most `term`: nothing above it can be shared with a log that
     /// has `term` at `index`. Stops right before the base, where nothing more is known.
-    #[must_use]
     pub fn conflict_by_term(&self, index: Index, term: Term) -> Index {
         let mut end = index.min(self.last_index);
         for (first, run_term) in self.terms.iter().rev() {
@@ -312,7 +302,6 @@ impl<C: Clone> Log<C> {
     }
 
     /// The entries from `index` on, `count` at most. They are shared with the log when one run holds them.
-    #[must_use]
     pub fn entries(&self, index: Index, count: usize) -> Entries<C> {
         let Some(place) = self.run_of(index) else { return Entries::empty() };
         let (first, run) = &self.runs[place];
@@ -327,7 +316,6 @@ impl<C: Clone> Log<C> {
     }
 
     /// The entries of one run from `index` on, up to and including `last`.
-    #[must_use]
     pub fn shared_entries(&self, index: Index, last: Index) -> Entries<C> {
         let Some(place) = self.run_of(index) else { return Entries::empty() };
         let (first, run) = &self.runs[place];

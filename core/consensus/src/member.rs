@@ -18,25 +18,21 @@ impl ReplicaSet {
     pub const EMPTY: Self = Self(0);
 
     /// The replicas with the ids below `count`.
-    #[must_use]
     pub fn first(count: usize) -> Self {
         (0..count.min(REPLICAS_MAX) as u8).map(ReplicaId).collect()
     }
 
     /// True for the empty set.
-    #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
     /// How many.
-    #[must_use]
     pub const fn len(self) -> usize {
         self.0.count_ones() as usize
     }
 
     /// True when `id` is among them.
-    #[must_use]
     pub const fn contains(self, id: ReplicaId) -> bool {
         (id.0 as usize) < REPLICAS_MAX && self.0 & (1 << id.0) != 0
     }
@@ -130,25 +126,21 @@ pub struct Membership {
 
 impl Membership {
     /// Voters only.
-    #[must_use]
     pub const fn of(voters: ReplicaSet) -> Self {
         Self { voters, outgoing: ReplicaSet::EMPTY, learners: ReplicaSet::EMPTY }
     }
 
     /// True on the way from one set of voters to another.
-    #[must_use]
     pub const fn is_joint(&self) -> bool {
         !self.outgoing.is_empty()
     }
 
     /// True when `id` has a vote, old or new.
-    #[must_use]
     pub const fn votes(&self, id: ReplicaId) -> bool {
         self.voters.contains(id) || self.outgoing.contains(id)
     }
 
     /// All replicas that get the log: voters and learners.
-    #[must_use]
     pub const fn everybody(&self) -> ReplicaSet {
         self.voters.union(self.outgoing).union(self.learners)
     }

@@ -55,7 +55,6 @@ pub enum Numbering {
 
 impl Numbering {
     /// The number as its protocol writes it.
-    #[must_use]
     pub fn label(self, term: Term) -> String {
         match self {
             Self::FromOne => term.to_string(),
@@ -65,7 +64,6 @@ impl Numbering {
     }
 
     /// Which term it is, counted from 1. The ballots of one round count as one.
-    #[must_use]
     pub fn ordinal(self, term: Term) -> u64 {
         if self == Self::Ballots { Ballot(term).round() } else { term.0 }
     }

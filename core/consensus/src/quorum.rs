@@ -18,13 +18,11 @@ pub enum VoteResult {
 }
 
 /// The smallest number of `voters` that is more than half.
-#[must_use]
 pub const fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
 
 /// The highest index that a majority of `voters` has reached; `None`, standing for any index, when there are none.
-#[must_use]
 pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     if voters.is_empty() {
         return None;
@@ -46,7 +44,6 @@ pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> O
 }
 
 /// The highest index that a quorum of `membership` has reached; `None`, standing for any index, when there is no voter.
-#[must_use]
 pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     let incoming = reached_by(membership.voters, &reached);
     match membership.is_joint() {
@@ -59,7 +56,6 @@ pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) ->
 }
 
 /// How a vote among `voters` stands.
-#[must_use]
 pub fn vote_among(voters: ReplicaSet, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
     let needed = majority(voters.len());
     let granted = voters.intersection(granted).len();
@@ -74,7 +70,6 @@ pub fn vote_among(voters: ReplicaSet, granted: ReplicaSet, refused: ReplicaSet) 
 }
 
 /// How a vote in `membership` stands.
-#[must_use]
 pub fn vote(membership: &Membership, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
     let incoming = vote_among(membership.voters, granted, refused);
     let outgoing = vote_among(membership.outgoing, granted, refused);
@@ -86,7 +81,6 @@ pub fn vote(membership: &Membership, granted: ReplicaSet, refused: ReplicaSet) -
 }
 
 /// True when `present` contains a quorum of `membership`.
-#[must_use]
 pub fn is_quorum(membership: &Membership, present: ReplicaSet) -> bool {
     vote(membership, present, ReplicaSet::EMPTY) == VoteResult::Won
 }

@@ -261,37 +261,31 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
 
 impl<C: Value, S: Value> Raft<C, S> {
     /// What this replica has stored, or asked to be stored.
-    #[must_use]
     pub fn storage(&self) -> &Storage<C, S> {
         &self.storage
     }
 
     /// What it is to the others.
-    #[must_use]
     pub fn role(&self) -> Role {
         self.role
     }
 
     /// The last entry that it knows to be committed.
-    #[must_use]
     pub fn commit_index(&self) -> Index {
         self.commit_index
     }
 
     /// Who leads, as far as it knows.
-    #[must_use]
     pub fn leader(&self) -> Option<ReplicaId> {
         self.leader
     }
 
     /// The latest term it has seen.
-    #[must_use]
     pub fn term(&self) -> Term {
         self.storage.current_term
     }
 
     /// How it is set up.
-    #[must_use]
     pub fn params(&self) -> &Params {
         &self.params
     }

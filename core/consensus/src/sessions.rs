@@ -69,31 +69,26 @@ impl<R> Default for Sessions<R> {
 
 impl<R> Sessions<R> {
     /// At most `capacity` sessions stay open; one more closes the one that was idle longest, counted in commands.
-    #[must_use]
     pub fn new(capacity: usize) -> Self {
         Self { open: AscendingMap::default(), capacity: capacity.max(1), uses: 0 }
     }
 
     /// How many are open.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.open.len()
     }
 
     /// True when none is open.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.open.is_empty()
     }
 
     /// True when this one is open.
-    #[must_use]
     pub fn is_open(&self, id: SessionId) -> bool {
         self.open.get(id).is_some()
     }
 
     /// How many replies are kept.
-    #[must_use]
     pub fn replies(&self) -> usize {
         self.open.iter().map(|(_, session)| session.replies.len()).sum()
     }
@@ -115,7 +110,6 @@ impl<R> Sessions<R> {
 
     /// Whether a command with this stamp may be applied. Serial 0 is not tracked.
     #[inline]
-    #[must_use]
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, R> {
         if stamp.serial == 0 { Admission::Fresh } else { self.admit_tracked(stamp) }
     }

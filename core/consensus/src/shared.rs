@@ -101,7 +101,6 @@ pub enum Purpose {
 
 impl Purpose {
     /// True for messages that only a leader sends.
-    #[must_use]
     pub fn is_from_leader(self) -> bool {
         matches!(self, Self::Replicate | Self::Beat | Self::State)
     }

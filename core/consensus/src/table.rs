@@ -42,7 +42,6 @@ pub const MISTAKE: &str = "mistake";
 
 /// What the protocol with this key tells readers.
 #[inline(never)]
-#[must_use]
 pub fn profile(key: &str) -> Option<&'static Profile> {
     PROFILES.get(ENTRIES.iter().skip(1).position(|entry| entry.key == key)?)
 }
@@ -147,7 +146,6 @@ pub(super) const SESSIONS: Param = count(
 
 impl Plan {
     /// The protocol and how it is set up; `None` with one control node.
-    #[must_use]
     pub fn params(&self) -> Option<AnyParams> {
         match self {
             Self::None => None,
@@ -156,7 +154,6 @@ impl Plan {
     }
 
     /// How many control nodes it has that can fail.
-    #[must_use]
     pub fn nodes(&self) -> usize {
         match self {
             Self::None => 0,
@@ -166,7 +163,6 @@ impl Plan {
 
     /// How wrong each clock may be, in millionths, before a lease can outlast the wait of those who gave it. `None` where
     /// safety does not rest on clocks.
-    #[must_use]
     pub fn drift_allowed_ppm(&self) -> Option<u32> {
         match self.params()? {
             AnyParams::PrimaryBackup(params) => Some(params.drift_ppm),

@@ -16,7 +16,6 @@ const BOTTOM: f64 = 178.0;
 
 /// The place in a curve of the first moment from which all sampled futures go wrong, at that moment and every later one.
 /// Where there is none, that of the end of the steepest rise between two moments; none if the probability never rises.
-#[must_use]
 pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
     let certain = curve.iter().rev().take_while(|chance| is_certain(chance)).count();
     if certain > 0 {
@@ -27,7 +26,6 @@ pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
 }
 
 /// The probability over time, with the point of no return marked. Each moment is a stop that lists its causes.
-#[must_use]
 pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let (language, clock) = (options.language, Clock { scale, decimals: 0, language: options.language });
     let mut curve: Vec<_> = curve.iter().filter(|chance| chance.samples > 0).cloned().collect();

@@ -10,7 +10,6 @@ use switchyard_history::transactions::Isolation;
 use switchyard_history::{Consistency, Criterion};
 
 /// The name of a consistency model, and the sentence that defines it.
-#[must_use]
 pub fn definition(consistency: Consistency) -> (Text, Text) {
     match consistency {
         Consistency::Linearizable => (
@@ -88,7 +87,6 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
 }
 
 /// The same for any model of [`Criterion::all`].
-#[must_use]
 pub fn definition_of(criterion: Criterion) -> (Text, Text) {
     match criterion {
         Criterion::ReadUncommitted => (

@@ -66,13 +66,11 @@ impl Judged {
     }
 
     /// The model that the verdict is about, of which [`Self::consistency`] is the nearest; none without a history.
-    #[must_use]
     pub fn criterion(&self) -> Option<Criterion> {
         self.criterion
     }
 
     /// The verdict in sentences.
-    #[must_use]
     pub fn story(&self, language: Language) -> Story {
         // Replicas that differ are the whole verdict on eventual consistency.
         let has_diverged = self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
@@ -84,7 +82,6 @@ impl Judged {
     }
 
     /// The views that have something to show, the most informative first.
-    #[must_use]
     pub fn views(&self) -> Vec<View> {
         let Recording { marks, messages, spans, broken, .. } = &self.recording;
         let has_lanes = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
@@ -97,19 +94,16 @@ impl Judged {
     }
 
     /// The history's keys, the misfit's first.
-    #[must_use]
     pub fn keys(&self) -> Vec<String> {
         self.index.keys.iter().map(words::key_name).collect()
     }
 
     /// True when [`View::Operations`] shows one key at a time, so that [`Options::key`] makes a difference.
-    #[must_use]
     pub fn shows_one_key(&self) -> bool {
         self.index.keys.len() > 1 && !self.consistency.is_some_and(words::spans_keys)
     }
 
     /// A picture. Where the view has nothing to show, it is a sentence that says so.
-    #[must_use]
     pub fn draw(&self, options: &Options) -> Drawing {
         let (language, case) = (options.language, self.case(options.language));
         let picture = match (options.view, case) {
@@ -126,7 +120,6 @@ impl Judged {
     }
 
     /// Windows for [`Options::window`] that show all of a view, one after the other, each about as full as a picture can be.
-    #[must_use]
     pub fn pages(&self, options: &Options) -> Vec<(i64, i64)> {
         let Recording { marks, messages, spans, history, .. } = &self.recording;
         let (starts, size): (Vec<_>, _) = match options.view {

@@ -24,14 +24,12 @@ pub struct Text {
 
 impl Text {
     /// A name, or a user's words: they are not translated.
-    #[must_use]
     pub fn same(words: impl Into<String>) -> Self {
         let en = words.into();
         Self { zh: en.clone(), en }
     }
 
     /// The words of one language.
-    #[must_use]
     pub fn of(&self, language: Language) -> &str {
         match language {
             Language::En => &self.en,
@@ -59,13 +57,11 @@ pub trait Template: Copy {
 
 impl Language {
     /// How the `lang` attribute spells it.
-    #[must_use]
     pub fn tag(self) -> &'static str {
         if self == Self::En { "en" } else { "zh-CN" }
     }
 
     /// The language of a tag such as `zh-Hans-CN`; English for all that the site does not speak.
-    #[must_use]
     pub fn of_tag(tag: &str) -> Self {
         if tag.starts_with("zh") { Self::Zh } else { Self::En }
     }
@@ -77,25 +73,21 @@ impl Language {
     }
 
     /// The words of `text`.
-    #[must_use]
     pub fn say(self, text: impl Template) -> &'static str {
         text.words(self)
     }
 
     /// The words of `text` with `values` where its placeholders stand.
-    #[must_use]
     pub fn fill(self, text: impl Template, values: &[&str]) -> String {
         filled(self.say(text), values)
     }
 
     /// `one` for a count of 1, else `many`, with the count as `{0}`. Chinese has one form and writes both alike.
-    #[must_use]
     pub fn count<T: Template>(self, count: u64, one: T, many: T) -> String {
         self.fill(if count == 1 { one } else { many }, &[&count.to_string()])
     }
 
     /// Names as people list them.
-    #[must_use]
     pub fn list(self, names: &[String]) -> String {
         let (comma, and) = if self == Self::En { (", ", " and ") } else { ("、", " 和 ") };
         match names {
@@ -112,7 +104,6 @@ impl Language {
 }
 
 /// A template with `values` where its placeholders stand.
-#[must_use]
 pub fn filled(template: &str, values: &[&str]) -> String {
     let mut out = String::new();
     let mut rest = template;

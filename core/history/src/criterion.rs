@@ -27,14 +27,12 @@ impl Criterion {
     }
 
     /// The model with this name, or with Elle's name for it.
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         let name = if name == "strong-serializable" { Self::StrictSerializable.words().0 } else { name };
         Self::all().find(|it| it.words().0 == name).or_else(|| Consistency::named(name).map(Self::Plain))
     }
 
     /// Its name, and the adjective for a history that satisfies it.
-    #[must_use]
     pub fn words(self) -> (&'static str, &'static str) {
         match self {
             Self::Plain(consistency) => consistency.words(),
@@ -44,7 +42,6 @@ impl Criterion {
     }
 
     /// The nearest [`Consistency`], whose verdicts are explained in the same way.
-    #[must_use]
     pub fn consistency(self) -> Consistency {
         match self {
             Self::Plain(consistency) => consistency,

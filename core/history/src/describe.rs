@@ -14,13 +14,11 @@ const TAIL: usize = 8;
 const ACCESSES_MAX: usize = 6;
 
 /// Lines for a reader: the answer first, then what it rests on.
-#[must_use]
 pub fn describe(history: &History, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
     describe_as(history, consistency, consistency.words().1, verdict)
 }
 
 /// The same with another word for a history that satisfies the model, such as "strictly serializable".
-#[must_use]
 pub fn describe_as(history: &History, consistency: Consistency, called: &str, verdict: &Verdict) -> Vec<String> {
     let mut pairs = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
     let describer = Describer { history, shares_lines: pairs.any(|(one, next)| one.line == next.line && one != next) };

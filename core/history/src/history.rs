@@ -118,7 +118,6 @@ pub struct Error {
 
 impl History {
     /// What `key` holds before the first write.
-    #[must_use]
     pub fn initial_of(&self, key: &Value) -> &Value {
         match &self.initial {
             Value::Map(keys) => keys.iter().find(|(known, _)| known == key).map_or(&Value::Nil, |(_, value)| value),
@@ -127,7 +126,6 @@ impl History {
     }
 
     /// The state in which [`Model::apply`] finds the object `key` at first.
-    #[must_use]
     pub fn start(&self, key: &Value) -> Value {
         if self.model != Model::Transactions {
             return self.model.state_of(self.initial_of(key));
@@ -140,7 +138,6 @@ impl History {
 
 impl Operation {
     /// The answer, if it happened for sure.
-    #[must_use]
     pub fn answer(&self) -> Option<&Value> {
         match &self.outcome {
             Outcome::Ok(answer) => Some(answer),
@@ -149,13 +146,11 @@ impl Operation {
     }
 
     /// True when this was answered before `other` was called.
-    #[must_use]
     pub fn precedes(&self, other: &Self) -> bool {
         self.answered.is_some_and(|answered| answered < other.called)
     }
 
     /// The parts of a transaction; none of anything else.
-    #[must_use]
     pub fn accesses(&self) -> &[Access] {
         match &self.action {
             Action::Transaction(accesses) => accesses,
@@ -181,7 +176,6 @@ impl Operation {
 
 impl Access {
     /// The key that is read or changed.
-    #[must_use]
     pub fn key(&self) -> &Value {
         let (Self::Read(key, _) | Self::Write(key, _) | Self::Append(key, _)) = self;
         key

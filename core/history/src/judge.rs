@@ -55,7 +55,6 @@ impl Consistency {
     pub const EVENTUAL: Self = Self::Session(&[]);
 
     /// The model of a name in [`Self::ALL`], or of Elle's name for it. Without predicates, repeatable read is serializable.
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         let name = match name {
             "strict-serializable" | "strong-serializable" => "linearizable",
@@ -66,7 +65,6 @@ impl Consistency {
     }
 
     /// Its name, and the adjective for a history that satisfies it.
-    #[must_use]
     pub fn words(self) -> (&'static str, &'static str) {
         if self == Self::EVENTUAL {
             return ("eventual", "eventually consistent");
@@ -89,7 +87,6 @@ pub struct Question {
 
 impl Question {
     /// The usual question: serializability of appends to lists, fencing of writes under a lock, else linearizability.
-    #[must_use]
     pub fn about(history: &History) -> Self {
         let has = |test: fn(&Operation) -> bool| history.operations.iter().any(test);
         let consistency = if has_lists(history) {

@@ -42,7 +42,6 @@ impl Model {
     ];
 
     /// The model of a name, be it ours or that of Knossos, Elle or porcupine.
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         match &*name.replace('_', "-") {
             "cas-register" | "cas" | "etcd" => Some(Self::Register),
@@ -55,13 +54,11 @@ impl Model {
     }
 
     /// Its name in [`Self::ALL`].
-    #[must_use]
     pub fn name(self) -> &'static str {
         Self::ALL[self as usize].0
     }
 
     /// True when an object of this kind can be asked that.
-    #[must_use]
     pub fn knows(self, action: &Action) -> bool {
         use Action::{Acquire, Add, Append, Cas, Contains, Len, Read, Release, Remove, Take, Transaction, Write};
         match self {

@@ -31,7 +31,6 @@ pub struct Reading {
 
 impl Reading {
     /// A sentence about [`Self::left_out`], unless that is empty.
-    #[must_use]
     pub fn note(&self) -> Option<String> {
         let lines: Vec<_> = self.left_out.iter().take(5).map(usize::to_string).collect();
         let (lines, more) = (lines.join(", "), if self.left_out.len() > 5 { ", …" } else { "" });

@@ -36,7 +36,6 @@ pub enum Isolation {
 
 impl Anomaly {
     /// The weakest level that forbids it.
-    #[must_use]
     pub fn forbidden_from(self) -> Isolation {
         match self {
             Self::LostUpdate | Self::GSingle | Self::GNonadjacent => Isolation::Snapshot,

@@ -29,7 +29,6 @@ pub enum Value {
 
 impl Value {
     /// The items of a list; none of anything else.
-    #[must_use]
     pub fn items(&self) -> &[Self] {
         match self {
             Self::List(items) => items,

@@ -173,7 +173,6 @@ pub enum Dependency {
 
 impl Finding {
     /// The steps of a cycle that are real time: the first of each pair was answered before the second was called.
-    #[must_use]
     pub fn real_time(&self) -> Vec<(usize, usize)> {
         let Self::Anomaly { anomaly: Anomaly::G0 | Anomaly::G1c | Anomaly::GSingle | Anomaly::G2, edges } = self else {
             return Vec::new();
@@ -183,7 +182,6 @@ impl Finding {
     }
 
     /// What Elle calls this anomaly, such as `G-single-realtime`; none for a finding that is not about transactions.
-    #[must_use]
     pub fn elle_name(&self) -> Option<String> {
         let Self::Anomaly { anomaly, .. } = self else { return None };
         let name = match anomaly {

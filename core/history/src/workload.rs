@@ -100,13 +100,11 @@ impl Workload {
     ];
 
     /// The workload of a name in [`Self::ALL`].
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().find(|(known, _)| *known == name).map(|(_, workload)| *workload)
     }
 
     /// Its name in [`Self::ALL`].
-    #[must_use]
     pub fn name(self) -> &'static str {
         Self::ALL[self as usize].0
     }
@@ -136,7 +134,6 @@ impl Options {
         ["read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strict-serializable"];
 
     /// The level of a name in [`Self::CONSISTENCY_MODELS`], or of Elle's other name for one.
-    #[must_use]
     pub fn consistency_model(name: &str) -> Option<Criterion> {
         Criterion::named(name).filter(|model| Self::CONSISTENCY_MODELS.contains(&model.words().0))
     }
@@ -146,7 +143,6 @@ impl Options {
 ///
 /// A call that is never completed counts as `info`, and so does an `ok` whose value has not the shape of the table above;
 /// the strict verdict rejects the latter.
-#[must_use]
 pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report {
     let calls = calls::pair(history);
     let part = match workload {

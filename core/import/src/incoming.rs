@@ -34,14 +34,12 @@ impl<'a> Incoming<'a> {
     }
 
     /// Its format, given or found out, when that is a log: one that may be of any length.
-    #[must_use]
     pub fn log(&self, format: Option<Format>, name: &str) -> Option<Format> {
         let format = format.or_else(|| format_of(name, &encoding::decode(&self.head)?));
         format.filter(|format| matches!(format, Format::Swf | Format::Csv))
     }
 
     /// True when it begins as [`Scenario::to_yaml`] does.
-    #[must_use]
     pub fn is_written_scenario(&self) -> bool {
         let is_version = |line: &str| line.strip_prefix("version:").is_some_and(|it| it.trim().parse() == Ok(VERSION));
         encoding::decode(&self.head).is_some_and(|text| text.lines().next().is_some_and(is_version))

@@ -144,7 +144,6 @@ pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Imported
 }
 
 /// The format of a file: by the ending of its name, or else by what stands in it.
-#[must_use]
 pub fn format_of(name: &str, text: &str) -> Option<Format> {
     match by_ending(name).or_else(|| by_content(text)) {
         Some(Format::Scenario) => Some(by_keys(text)),

@@ -26,7 +26,6 @@ impl Group {
     pub const ALL: [Self; 5] = [Self::Consistency, Self::Coordination, Self::BrokenRules, Self::Models, Self::Threats];
 
     /// Its heading.
-    #[must_use]
     pub fn title(self) -> Text {
         match self {
             Self::Consistency => text!("Consistency", "一致性"),
@@ -59,13 +58,11 @@ struct Head {
 
 impl Builtin {
     /// Its name for readers.
-    #[must_use]
     pub fn title(&self) -> Text {
         Text { en: from_text::<Head>(self.text).unwrap_or_default().title, zh: self.chinese[0].to_owned() }
     }
 
     /// What it shows.
-    #[must_use]
     pub fn summary(&self) -> Text {
         Text { en: from_text::<Head>(self.text).unwrap_or_default().summary, zh: self.chinese[1].to_owned() }
     }

@@ -93,7 +93,6 @@ impl Experiment {
     }
 
     /// As a file.
-    #[must_use]
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }

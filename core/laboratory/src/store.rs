@@ -98,7 +98,6 @@ impl Default for Store {
 
 impl Store {
     /// Runs to the end. A store that fails [`Self::check`] gives an empty recording with the error as its only fact.
-    #[must_use]
     pub fn run(&self, seed: u64) -> Recording {
         if let Err(error) = self.check() {
             return Recording { facts: vec![Text::same(error)], ..Recording::default() };
@@ -109,7 +108,6 @@ impl Store {
     }
 
     /// The consistency model that the history is checked against.
-    #[must_use]
     pub fn promised(&self) -> Level {
         self.promise.unwrap_or(self.consistency)
     }

@@ -70,13 +70,11 @@ pub struct Storm {
 
 impl Storm {
     /// A storm over these nodes that begins at `now`. `hop` is how long a message takes.
-    #[must_use]
     pub fn new(rng: Rng, nodes: Vec<String>, now: Time, hop: Duration) -> Self {
         Self { rng, nodes, now, hop: hop.max(Duration::from_millis(1)), script: Vec::new(), writes: 0 }
     }
 
     /// The steps of up to `turns` turns, with six of `kinds` and `staple`; and when the last one ends.
-    #[must_use]
     pub fn blow(mut self, kinds: &[Kind], staple: Kind, turns: usize) -> (Vec<Step>, Time) {
         let kinds: Vec<_> = (0..6).map(|_| self.one_of(kinds)).chain([staple]).collect();
         let pace = self.one_of(&[2, 4, 8, 16]);

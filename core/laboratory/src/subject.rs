@@ -85,7 +85,6 @@ impl Subject {
     }
 
     /// True for the name of a built-in of the laboratory, one of its links, and the text of an experiment.
-    #[must_use]
     pub fn is_experiment(text: &str) -> bool {
         let has_system = |text: &str| top_keys(text).iter().any(|key| SYSTEMS.contains(&key.as_ref()));
         let text = builtins().find(|builtin| builtin.name == text).map_or(text, |builtin| builtin.text);
@@ -93,7 +92,6 @@ impl Subject {
     }
 
     /// What it is, and what can be asked.
-    #[must_use]
     pub fn about(&self) -> About {
         let head = |title: &str, summary: &str| match self.builtin {
             Some(builtin) => About { title: builtin.title(), summary: builtin.summary(), ..About::default() },
@@ -173,7 +171,6 @@ impl Subject {
     }
 
     /// The settings of a scenario that have no effect; none for any other subject.
-    #[must_use]
     pub fn notes(&self) -> Vec<switchyard_scenario::Note> {
         if let Kind::Scenario(scenario) = &self.kind { scenario.notes() } else { Vec::new() }
     }
@@ -185,7 +182,6 @@ impl Subject {
     }
 
     /// What a hunt that finds nothing has not looked at.
-    #[must_use]
     pub fn blind_spots(&self) -> Vec<Text> {
         match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => {
@@ -235,7 +231,6 @@ impl Subject {
     }
 
     /// A schedule of Raft as lines of JSON for etcd's TLA+ trace specification; `None` for anything else.
-    #[must_use]
     pub fn etcd_trace(&self) -> Option<String> {
         self.system()?.0.schedule.as_ref()?.etcd_trace()
     }

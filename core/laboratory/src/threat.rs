@@ -123,7 +123,6 @@ pub enum Defence {
 impl Threat {
     /// One run. Its facts say what the attacker knows and has done, and which switches would change the outcome.
     /// A scenario that does not pass [`Self::check`] records nothing.
-    #[must_use]
     pub fn run(&self, seed: u64) -> Recording {
         self.check().map_or_else(|_| Recording::default(), |()| report::race(self, seed))
     }
@@ -190,7 +189,6 @@ impl Defence {
     ];
 
     /// Its name within a sentence.
-    #[must_use]
     pub fn title(self) -> Text {
         match self {
             Self::Encryption => text!("encryption", "链路加密"),

@@ -66,7 +66,6 @@ pub enum CodeVerdict {
 
 impl CodeVerdict {
     /// Whether the exercise counts as solved.
-    #[must_use]
     pub fn is_solved(self) -> bool {
         matches!(self, Self::Solved | Self::SolvedEarlier)
     }
@@ -117,7 +116,6 @@ impl Class {
     }
 
     /// In the order of the text. A code that a student handed in twice is there once.
-    #[must_use]
     pub fn entries(&self) -> &[ClassEntry] {
         &self.entries
     }

@@ -143,19 +143,16 @@ impl Homework {
     }
 
     /// A page for each student, to be filled in.
-    #[must_use]
     pub fn sheets(&self) -> Vec<Markup> {
         self.sheets.iter().map(|sheet| paper::questions(self, sheet)).collect()
     }
 
     /// A page for each sheet, with the answers and their working.
-    #[must_use]
     pub fn answers(&self) -> Vec<Markup> {
         self.sheets.iter().map(|sheet| paper::answers(self, sheet)).collect()
     }
 
     /// These pages as one file of HTML, to be printed from a browser.
-    #[must_use]
     pub fn html(&self, pages: &[Markup]) -> String {
         let (tag, title) = (self.lang.pick("en", "zh-CN"), Markup::Text(self.title.clone()));
         let pages: String = pages.iter().map(|page| format!("{page}\n")).collect();
@@ -167,7 +164,6 @@ impl Homework {
     }
 
     /// The numbers and answers of all sheets, for programs.
-    #[must_use]
     pub fn json(&self) -> Value {
         let sheet = |sheet: &Sheet| {
             let job = |job: &Job| {

@@ -135,7 +135,6 @@ impl Discipline {
         [Self::Fcfs, Self::Sjf, Self::Srtf, Self::RoundRobin, Self::Priority, Self::PreemptivePriority, Self::Edf];
 
     /// Its key, for links and tests.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Fcfs => "fcfs",
@@ -149,7 +148,6 @@ impl Discipline {
     }
 
     /// Whether it can say anything about these jobs: some go by numbers that not every table has.
-    #[must_use]
     pub fn suits(self, jobs: &[Job]) -> bool {
         match self {
             Self::Priority | Self::PreemptivePriority => jobs.iter().any(|job| job.priority.is_some()),
@@ -191,7 +189,6 @@ impl Job {
 
 impl Plan {
     /// The scenario that runs these jobs.
-    #[must_use]
     pub fn scenario(&self) -> Scenario {
         let task = |job: &Job| TaskSpec {
             name: Some(job.name.clone()),
@@ -222,7 +219,6 @@ impl Plan {
 
     /// The plan that became this scenario, when one did. Of `rules`, a scenario tells only what its discipline uses:
     /// the rest is taken from those given.
-    #[must_use]
     pub fn of(scenario: &Scenario, rules: Rules) -> Option<Self> {
         let [source] = &scenario.workload[..] else { return None };
         let mut plan = Self { jobs: Vec::new(), discipline: Discipline::default(), rules };
@@ -287,13 +283,11 @@ impl Plan {
 
 impl Schedule {
     /// When the last job is done.
-    #[must_use]
     pub fn end(&self) -> Time {
         self.bars.last().map_or(Time::ZERO, |bar| bar.end)
     }
 
     /// The average of what `of` says of each job, in units of the table.
-    #[must_use]
     pub fn mean(&self, of: impl Fn(&Times) -> Duration) -> f64 {
         let sum: u64 = self.times.iter().map(|times| of(times).0).sum();
         sum as f64 / 1e6 / self.times.len().max(1) as f64

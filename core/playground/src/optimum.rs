@@ -28,7 +28,6 @@ struct Partial {
 }
 
 /// The start of each job in a schedule with the least sum of waits; `None` for more than [`JOBS_MAX`] jobs.
-#[must_use]
 pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
     if jobs.len() > JOBS_MAX {
         return None;

@@ -36,7 +36,6 @@ const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 
 impl Subject {
     /// The subject of a scenario: the first rule that applies.
-    #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let scripted = |is: fn(&Input) -> bool| scenario.script.iter().any(|step| is(&step.input));
         match () {
@@ -52,7 +51,6 @@ impl Subject {
     }
 
     /// Its name in `switchyard list scenario --json`.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Cluster => "cluster",

@@ -92,7 +92,6 @@ pub struct NodeState {
 
 impl NodeState {
     /// A node of speed 1 that has nothing to do.
-    #[must_use]
     pub fn idle(id: NodeId, name: impl Into<Arc<str>>, weight: u32) -> Self {
         Self {
             id,

@@ -143,25 +143,21 @@ pub struct Opinion {
 
 impl Opinion {
     /// Its latest changes, the oldest first. Before them the other was taken to be alive.
-    #[must_use]
     pub fn changes(&self) -> &[(Time, Status)] {
         &self.changes
     }
 
     /// The present one.
-    #[must_use]
     pub fn status(&self) -> Status {
         self.changes.last().map_or(Status::Alive, |change| change.1)
     }
 
     /// The share of the patience that is spent, from 0 to 1.
-    #[must_use]
     pub fn doubt(&self) -> f64 {
         self.doubt.min(1.0)
     }
 
     /// The other's heartbeat counter, in a protocol that has one.
-    #[must_use]
     pub fn counter(&self) -> Option<u64> {
         self.counter
     }

@@ -60,7 +60,6 @@ pub struct Layout {
 
 impl Layout {
     /// So many shards over these nodes, which have equal ranges or so many points on the ring.
-    #[must_use]
     pub fn new(partitioner: Partitioner, [shards, points]: [u32; 2], seed: u64, members: Vec<NodeId>) -> Self {
         let count = members.len() as u64;
         let starts = (0..count).map(|place| (place * u64::from(shards) / count) as u32).collect();
@@ -71,7 +70,6 @@ impl Layout {
     }
 
     /// The nodes that are to hold shards.
-    #[must_use]
     pub fn members(&self) -> &[NodeId] {
         &self.members
     }
@@ -82,7 +80,6 @@ impl Layout {
     }
 
     /// The place of a shard on the ring, in fractions of a turn.
-    #[must_use]
     pub fn place(&self, shard: u32) -> f64 {
         turn(self.hash(0, shard))
     }
@@ -121,7 +118,6 @@ impl Layout {
     }
 
     /// The nodes of a shard: `replicas` different ones, or all members if they are fewer.
-    #[must_use]
     pub fn holders(&self, shard: u32, replicas: usize) -> Vec<NodeId> {
         let (count, hash) = (self.members.len(), self.hash(0, shard));
         let (wanted, mut holders) = (replicas.min(count), Vec::new());
@@ -174,7 +170,6 @@ impl Layout {
 }
 
 /// The shard of a key, among so many.
-#[must_use]
 pub fn shard_of(key: &str, shards: u32) -> u32 {
     (xxh64(key.as_bytes(), 0) % u64::from(shards)) as u32
 }

@@ -128,13 +128,11 @@ impl Family for Place {
 
 impl NodeState {
     /// True when it is up and has room.
-    #[must_use]
     pub fn can_take(&self, request: &Request) -> bool {
         self.up && self.free.fits(&request.demand)
     }
 
     /// How long it takes the node to do so much work.
-    #[must_use]
     pub fn time_for(&self, work: Duration) -> Duration {
         Duration((u128::from(work.0) * 1_000).div_ceil(u128::from(self.speed.max(1))).min(u128::from(u64::MAX)) as u64)
     }

@@ -45,7 +45,6 @@ impl Schedule {
     pub(crate) const ENDLESS: Self = Self { attempts: ATTEMPTS_MAX, ..Self::ONCE };
 
     /// The delay before a retry; `None` when the attempts are used up, or when it would not start within the time `left`.
-    #[must_use]
     pub fn delay(&self, turn: Turn, left: f64) -> Option<f64> {
         Some((self.rule)(self, turn)).filter(|delay| turn.retry < self.attempts && *delay < left)
     }

@@ -51,7 +51,6 @@ use switchyard_base::policy::{Entry, Measure};
 const SCALE: f64 = 1e6;
 
 /// The number that a script gave, from the score of a candidate or from a queue's key.
-#[must_use]
 pub fn number(score: i64) -> f64 {
     score as f64 / SCALE
 }

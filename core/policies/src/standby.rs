@@ -42,7 +42,6 @@ impl Default for Spare {
 
 impl Spare {
     /// The span of writes that it lacks when a unit fails at this moment: the recovery point.
-    #[must_use]
     pub fn lacks(&self, failed: Time) -> Duration {
         self.lag + Duration(failed.0.checked_rem(self.backup.0).unwrap_or(0))
     }

@@ -187,7 +187,6 @@ impl Batch {
     }
 
     /// The place of the queue with this name.
-    #[must_use]
     pub fn queue(&self, name: Option<&str>) -> Option<usize> {
         self.queues.iter().position(|queue| Some(queue.name.as_str()) == name)
     }
@@ -195,13 +194,11 @@ impl Batch {
 
 impl BatchJob {
     /// The class of the tasks of one of its stages.
-    #[must_use]
     pub fn class_of<'a>(&'a self, stage: &'a BatchStage) -> &'a str {
         stage.name.as_deref().unwrap_or(&self.name)
     }
 
     /// What the tasks of one of its stages carry.
-    #[must_use]
     pub fn traits_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
         let (cpu, memory) = (Some(stage.cpu), Some(stage.memory));
         TaskTraits { priority: Some(self.priority), cpu, memory, ..TaskTraits::default() }

@@ -17,7 +17,6 @@ struct Range {
 
 impl Bounds {
     /// Bounds that allow only `value`.
-    #[must_use]
     pub fn exactly(value: f64) -> Self {
         Self { min: Some(value), max: Some(value) }
     }

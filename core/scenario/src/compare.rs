@@ -30,7 +30,6 @@ impl Default for Compare {
 
 impl super::Scenario {
     /// The control planes that it compares, its own first; none if it names no others.
-    #[must_use]
     pub fn compared(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
         let Some(own) = self.control.as_ref().filter(|_| !others.is_empty()) else { return Vec::new() };

@@ -37,7 +37,6 @@ pub fn constraints(spec: &ServiceSpec, own: &Selector) -> Result<PodTemplate, In
     })
 }
 
-#[must_use]
 pub fn taint(taint: &crate::Taint) -> Taint {
     Taint { key: taint.key.clone(), value: taint.value.clone(), effect: effect(taint.effect) }
 }

@@ -256,13 +256,11 @@ pub struct Data {
 
 impl Scenario {
     /// True when it has autoscalers or data.
-    #[must_use]
     pub fn is_elastic(&self) -> bool {
         self.autoscale.is_some() || self.data.is_some()
     }
 
     /// Its node pools.
-    #[must_use]
     pub fn pools(&self) -> &[Pool] {
         self.autoscale.as_ref().map_or(&[], |autoscale| &autoscale.pools)
     }

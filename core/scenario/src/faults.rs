@@ -80,7 +80,6 @@ pub struct FaultRates {
 
 impl FaultRates {
     /// Each with its name.
-    #[must_use]
     pub fn named(&self) -> [(&'static str, f64); 17] {
         [
             ("crash", self.crash),

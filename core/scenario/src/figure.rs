@@ -197,7 +197,6 @@ impl Scenario {
     }
 
     /// The names of the nodes that the run begins with, in the order of their ids.
-    #[must_use]
     pub fn node_names(&self) -> Vec<String> {
         let mut names = Vec::new();
         for spec in &self.nodes {

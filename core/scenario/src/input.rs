@@ -222,7 +222,6 @@ pub enum Input {
 
 impl Input {
     /// How a script spells it, if it is about clients, detectors, healing or spares.
-    #[must_use]
     pub fn resilience_key(&self) -> Option<&'static str> {
         Some(match self {
             Self::SetClient(_) => "set_client",
@@ -241,7 +240,6 @@ impl Input {
     }
 
     /// True when it gives the run clients that wait for answers.
-    #[must_use]
     pub fn needs_clients(&self) -> bool {
         matches!(
             self,
@@ -297,13 +295,11 @@ pub struct Slow {
 
 impl Slow {
     /// A worker that works at `factor` of the speed that it was made with.
-    #[must_use]
     pub fn worker(node: String, factor: f64) -> Self {
         Self { node, factor: Some(factor), delay: None }
     }
 
     /// A control node that takes `delay` over everything that it handles.
-    #[must_use]
     pub fn control(node: String, delay: Duration) -> Self {
         Self { node, factor: None, delay: Some(delay) }
     }

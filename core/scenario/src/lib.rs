@@ -151,7 +151,6 @@ macro_rules! with_traits {
 
         impl $name {
             /// The task attributes that are set here.
-            #[must_use]
             pub fn traits(&self) -> TaskTraits<'_> {
                 TaskTraits {
                     priority: self.priority,
@@ -265,7 +264,6 @@ pub struct Scenario {
 
 impl Scenario {
     /// True when the control plane is more than one node that never fails.
-    #[must_use]
     pub fn is_replicated(&self) -> bool {
         self.control.as_ref().is_some_and(|control| control.index() > 0)
     }
@@ -526,7 +524,6 @@ pub struct Place {
 
 impl Network {
     /// True when no field is set.
-    #[must_use]
     pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
@@ -605,7 +602,6 @@ impl Scenario {
 
 impl Source {
     /// A source of tasks written out.
-    #[must_use]
     pub fn written(class: String, tasks: Vec<TaskSpec>) -> Self {
         Self { class, tasks, ..Self::default() }
     }

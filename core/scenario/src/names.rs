@@ -6,7 +6,6 @@ use switchyard_trace::predicate::{Knows, Names};
 
 impl Scenario {
     /// The classes of its tasks, in the order in which it names them.
-    #[must_use]
     pub fn classes(&self) -> Vec<&str> {
         let mut known = BTreeSet::new();
         let all = self.workload.iter().flat_map(|source| {
@@ -18,7 +17,6 @@ impl Scenario {
     }
 
     /// What a run begins with, and what its script adds.
-    #[must_use]
     pub fn names(&self) -> Names<'_> {
         let mut workers = self.node_names();
         let nodes = self.control.as_ref().map_or(0, |control| control.build().nodes());

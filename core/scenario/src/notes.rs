@@ -61,7 +61,6 @@ impl Scenario {
     /// let scenario = Scenario::parse("{version: 1, nodes: [{taints: [{key: gpu}]}]}").unwrap();
     /// assert_eq!(scenario.notes()[0].path, "nodes.0.taints");
     /// ```
-    #[must_use]
     pub fn notes(&self) -> Vec<Note> {
         Context::new(self, &self.policies, self.steps()).notes()
     }

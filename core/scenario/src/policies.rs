@@ -128,7 +128,6 @@ impl Policies {
     }
 
     /// Whether an input would change them.
-    #[must_use]
     pub fn is_changed_by(&self, input: &Input) -> bool {
         let mut changed = self.clone();
         changed.set(input) && changed != *self

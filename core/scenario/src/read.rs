@@ -30,7 +30,6 @@ pub struct ScenarioError {
 
 impl ScenarioError {
     /// An error about the whole of a text.
-    #[must_use]
     pub fn whole(message: impl Into<String>) -> Self {
         Self { line: 0, column: 0, path: String::new(), message: message.into() }
     }

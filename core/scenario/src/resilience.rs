@@ -144,7 +144,6 @@ impl AlarmRule {
 
 impl Source {
     /// True when it says anything about its clients.
-    #[must_use]
     pub fn has_clients(&self) -> bool {
         let said = [
             self.clients.is_some(),
@@ -159,7 +158,6 @@ impl Source {
 
 impl Scenario {
     /// True when its tasks are, from the start, attempts of clients that wait for answers.
-    #[must_use]
     pub fn has_clients(&self) -> bool {
         self.policies.has_clients()
             || self.errors.is_some()
@@ -168,7 +166,6 @@ impl Scenario {
     }
 
     /// True when a detector, a healing rule, an alarm or a failure of units is due for as long as the run lasts.
-    #[must_use]
     pub fn is_supervised(&self) -> bool {
         self.policies.detector.is_some()
             || self.redundancy.is_some()
@@ -176,7 +173,6 @@ impl Scenario {
     }
 
     /// The place of the source that this one calls.
-    #[must_use]
     pub fn callee(&self, source: &Source) -> Option<usize> {
         let class = source.calls.as_ref()?;
         self.workload.iter().position(|other| other.class == *class)

@@ -8,7 +8,6 @@ use std::borrow::Cow;
 use switchyard_base::clock::{Duration, Time};
 
 /// The schema of a whole scenario, as of this version of the program.
-#[must_use]
 pub fn schema() -> Value {
     let mut schema =
         schemars::generate::SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<Scenario>();

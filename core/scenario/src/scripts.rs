@@ -7,7 +7,6 @@ use switchyard_policies::script::{Role, Script};
 
 impl Policies {
     /// The script that decides in this role, if one does.
-    #[must_use]
     pub fn script(&self, role: Role) -> Option<&Script> {
         match role {
             Role::Queue => self.queue.script(),
@@ -19,7 +18,6 @@ impl Policies {
     }
 
     /// True when one of them is a script.
-    #[must_use]
     pub fn has_script(&self) -> bool {
         Role::ALL.into_iter().any(|role| self.script(role).is_some())
     }
@@ -73,7 +71,6 @@ impl Scenario {
     }
 
     /// True when a script of this role would have something to decide.
-    #[must_use]
     pub fn suits(&self, role: Role) -> bool {
         let scales = self.autoscale.as_ref().is_some_and(|autoscale| !autoscale.services.is_empty());
         let has_choice = self.nodes.iter().map(|node| u64::from(node.count)).sum::<u64>() > 1;
@@ -89,7 +86,6 @@ impl Scenario {
     }
 
     /// True when a script decides at some time of its run.
-    #[must_use]
     pub fn has_script(&self) -> bool {
         self.scripts().next().is_some()
     }

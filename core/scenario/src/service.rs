@@ -174,7 +174,6 @@ impl Default for ServiceSpec {
 impl super::Scenario {
     /// True when containers reserve processors. These count as busy whether they are used or not, so the utilisation of
     /// such a run tells what is reserved.
-    #[must_use]
     pub fn reserves_cpu(&self) -> bool {
         self.services.iter().any(|service| service.requests.cpu.or(service.limits.cpu).is_some_and(|cpu| cpu > 0.0))
     }
@@ -182,13 +181,11 @@ impl super::Scenario {
 
 impl ServiceSpec {
     /// What each container holds of whatever else nodes have a number of.
-    #[must_use]
     pub fn extended(&self) -> &BTreeMap<String, u64> {
         if self.requests.extended.is_empty() { &self.limits.extended } else { &self.requests.extended }
     }
 
     /// Whether anything but its start decides when a container is ready.
-    #[must_use]
     pub fn has_readiness(&self) -> bool {
         self.health.is_some() || self.startup.is_some() || self.readiness.is_some()
     }

@@ -13,7 +13,6 @@ const WIDTH: usize = 110;
 
 impl Scenario {
     /// Writes it so that [`Scenario::parse`] reads an equal one.
-    #[must_use]
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
     }

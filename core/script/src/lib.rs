@@ -49,14 +49,12 @@ pub fn install() {
 
 /// Answers a request of the simulation.
 #[doc(hidden)]
-#[must_use]
 pub fn serve(request: Request<'_>) -> Reply {
     answer(request, false)
 }
 
 /// Answers a request of a simulation in another program.
 #[doc(hidden)]
-#[must_use]
 pub fn serve_remote(Message { mut request, version, variables, next }: Message<'_>) -> Answer {
     if let Some(call) = request.call.as_mut().filter(|_| version != 0) {
         let known = variables.map(State::new).or_else(|| CACHE.with_borrow_mut(|cache| cache.take(version)));

@@ -229,20 +229,17 @@ const fn copied<const N: usize>(bytes: &[u8]) -> [u8; N] {
 }
 
 /// The scenario with this key.
-#[must_use]
 pub fn scenario(key: &str) -> Option<Scenario> {
     let (_, text) = SCENARIOS.iter().find(|(known, _)| *known == key)?;
     Some(Scenario::parse(text).expect("a test reads every built-in scenario"))
 }
 
 /// The scenario that the page opens on.
-#[must_use]
 pub fn opening() -> Scenario {
     scenario(TITLES[0].0).expect("it is in the table")
 }
 
 /// The key of the built-in scenario that this is, if it is one and unchanged.
-#[must_use]
 pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
     let alike = |text: &str| text.contains(scenario.title.as_str());
     let same = |text: &str| Scenario::parse(text).is_ok_and(|known| known == *scenario);

@@ -28,7 +28,6 @@ pub struct MessageCost {
 
 impl MessageCost {
     /// All of them.
-    #[must_use]
     pub fn all(&self) -> f64 {
         self.heartbeats + self.tasks + self.consensus
     }
@@ -36,7 +35,6 @@ impl MessageCost {
 
 /// The scenario with so many workers in all, kinds in the same proportion, and with the same load for each. Steps of the
 /// script about workers that are not there any more are left out, and so is what was expected of a run of another size.
-#[must_use]
 pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
     let had = worker_count(scenario).max(1);
     let mut scaled = scenario.clone();
@@ -65,7 +63,6 @@ pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
 }
 
 /// How many workers a scenario has.
-#[must_use]
 pub fn worker_count(scenario: &Scenario) -> u32 {
     scenario.nodes.iter().map(|spec| u32::from(spec.count)).sum()
 }

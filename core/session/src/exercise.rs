@@ -142,21 +142,18 @@ impl std::fmt::Display for Foul {
 
 impl Grade {
     /// Whether nothing is missing.
-    #[must_use]
     pub fn is_solved(&self, exercise: &Exercise) -> bool {
         self.reached.len() == exercise.reach.len() && self.broken.is_none() && self.end.iter().all(|holds| *holds)
     }
 }
 
 /// The exercise with this key.
-#[must_use]
 pub fn exercise(key: &str) -> Option<Exercise> {
     let (key, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
     Some(read(key, text).expect("a test reads every exercise"))
 }
 
 /// The exercise that this scenario belongs to, in its latest version that has it.
-#[must_use]
 pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
     let present = EXERCISES.iter().filter_map(|(key, _)| exercise(key));
     present.chain(released::all()).find(|exercise| exercise.scenario == *scenario)

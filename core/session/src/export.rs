@@ -78,7 +78,6 @@ pub struct Report<'a> {
 
 impl<'a> Report<'a> {
     /// The report of a moment.
-    #[must_use]
     pub fn new(scenario: &'a Scenario, view: &'a View, facts: &dyn Facts, fingerprint: Fingerprint) -> Self {
         Self {
             title: &scenario.title,
@@ -99,7 +98,6 @@ impl<'a> Report<'a> {
     }
 
     /// True when every claim of the scenario is met.
-    #[must_use]
     pub fn is_met(&self) -> bool {
         self.claims.iter().all(Claim::is_met)
     }

@@ -58,7 +58,6 @@ pub struct Link {
 
 impl Link {
     /// A link to the start of a scenario.
-    #[must_use]
     pub fn to(scenario: Scenario) -> Self {
         Self {
             scenario,
@@ -74,7 +73,6 @@ impl Link {
     }
 
     /// A link to the present moment of a session, with everything that is known of it.
-    #[must_use]
     pub fn of(session: &Session) -> Self {
         Self {
             tree: session.tree(),
@@ -86,7 +84,6 @@ impl Link {
     }
 
     /// What was done by hand in the branch that was looked at.
-    #[must_use]
     pub fn inputs(&self) -> &[Step] {
         self.tree.branches.get(self.tree.present).map_or(&[], |branch| &branch.inputs)
     }
@@ -103,7 +100,6 @@ impl Link {
     }
 
     /// Whether a script decides in any of its branches or lanes.
-    #[must_use]
     pub fn has_script(&self) -> bool {
         let mut inputs = self.tree.branches.iter().flat_map(|branch| &branch.inputs);
         self.scenario.has_script()
@@ -112,7 +108,6 @@ impl Link {
     }
 
     /// The link's text, without `#`.
-    #[must_use]
     pub fn encode(&self) -> String {
         let json = serde_json::to_vec(&Packed::of(self)).expect("scenarios have text keys and finite numbers");
         let text = pack(&json);
@@ -265,14 +260,12 @@ fn wrong(problem: impl fmt::Display) -> LinkError {
 }
 
 /// The text of a link to a run of one branch, without `#`.
-#[must_use]
 pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Option<u64>) -> String {
     Link { tree: Tree::lone(inputs.to_vec()), at, fingerprint, ..Link::to(scenario.clone()) }.encode()
 }
 
 /// True when a text is meant as a link, even a damaged one: with or without `#`, or as an address that ends in one, which may
 /// have a few words before it. A document is none, although it begins with a comment or cites a link.
-#[must_use]
 pub fn is_link(text: &str) -> bool {
     let text = text.trim();
     let counted = |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());

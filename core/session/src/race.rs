@@ -124,14 +124,12 @@ impl Race {
     }
 
     /// How much of the race is over, 0 to 1.
-    #[must_use]
     pub fn progress(&self) -> f64 {
         let current = self.heat.as_ref().map_or(0.0, |heat| heat.progress(&self.lanes));
         (self.outcomes.len() as f64 + current) / f64::from(self.seeds)
     }
 
     /// What came of it, over the seeds that are done.
-    #[must_use]
     pub fn table(&self) -> Table {
         Table::new(&self.lanes, &self.outcomes)
     }

@@ -109,20 +109,17 @@ impl Session {
     }
 
     /// The present moment.
-    #[must_use]
     pub fn now(&self) -> Time {
         self.moment.world.now()
     }
 
     /// Why the kube-scheduler's rules placed something where they did, or could not, by the event that told so; see
     /// [`switchyard_world::world::World::funnel`].
-    #[must_use]
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         self.moment.world.funnel(seq)
     }
 
     /// True when [`Session::funnel`] knows the reasons of this event.
-    #[must_use]
     pub fn has_funnel(&self, seq: Seq) -> bool {
         self.moment.world.has_funnel(seq)
     }
@@ -133,37 +130,31 @@ impl Session {
     }
 
     /// What the kube-scheduler's rules would make of a waiting task now; see [`World::prospect`].
-    #[must_use]
     pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
         self.moment.world.prospect(task)
     }
 
     /// The tasks that wait for others, or others for them; see [`World::graph`].
-    #[must_use]
     pub fn graph(&self) -> Vec<VertexView> {
         self.moment.world.graph()
     }
 
     /// True when some task waits for another.
-    #[must_use]
     pub fn has_graph(&self) -> bool {
         self.moment.world.has_graph()
     }
 
     /// How far each of them is, in the same order; see [`World::graph_progress`].
-    #[must_use]
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         self.moment.world.graph_progress()
     }
 
     /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
-    #[must_use]
     pub fn until(&self) -> Time {
         self.moment.world.until()
     }
 
     /// True when nothing is left to happen, by itself or by hand.
-    #[must_use]
     pub fn is_over(&self) -> bool {
         self.branches[self.current].is_over(&self.moment)
     }
@@ -219,49 +210,41 @@ impl Session {
     }
 
     /// How far this branch has been simulated: the end of the scrubber. Never before [`Session::now`].
-    #[must_use]
     pub fn known_until(&self) -> Time {
         self.branches[self.current].known_until().max(self.now())
     }
 
     /// The present moment as a reader sees it.
-    #[must_use]
     pub fn view(&self) -> View {
         self.branches[self.current].view(&self.moment)
     }
 
     /// Everything known of this branch, its known future included: compare `event.seq` with `view().next`.
-    #[must_use]
     pub fn trace(&self) -> &Trace {
         self.branches[self.current].trace()
     }
 
     /// A number that stays as long as [`Session::trace`] only grows: another branch, or another future, has another.
-    #[must_use]
     pub fn edition(&self) -> u64 {
         self.branches[self.current].edition
     }
 
     /// The bars of the Gantt chart of this branch in the order of their start, its known future included.
-    #[must_use]
     pub fn spans(&self) -> &[Span] {
         self.branches[self.current].spans()
     }
 
     /// Everything known of a task; `None` when it ended long ago.
-    #[must_use]
     pub fn task(&self, task: TaskId) -> Option<TaskDetail> {
         self.moment.world.task_detail(task)
     }
 
     /// A task's name.
-    #[must_use]
     pub fn task_name(&self, task: TaskId) -> String {
         self.moment.world.task_name(task)
     }
 
     /// A container's name, also of one that is made later in this branch.
-    #[must_use]
     pub fn container_name(&self, container: ContainerId) -> String {
         let made = |event: &Event| match event.kind {
             EventKind::ContainerCreated { container: made, service, replica, .. } if made == container => {
@@ -274,37 +257,31 @@ impl Session {
     }
 
     /// A service's name.
-    #[must_use]
     pub fn service_name(&self, service: ServiceId) -> String {
         self.moment.world.service_name(service)
     }
 
     /// A node's name.
-    #[must_use]
     pub fn node_name(&self, node: NodeId) -> String {
         self.moment.world.node_name(node)
     }
 
     /// A class's name.
-    #[must_use]
     pub fn class_name(&self, class: ClassId) -> String {
         self.moment.world.class_name(class)
     }
 
     /// The hash of all events before `view().next`.
-    #[must_use]
     pub fn fingerprint(&self) -> Fingerprint {
         self.moment.fingerprint
     }
 
     /// What was done by hand in this branch, in order.
-    #[must_use]
     pub fn inputs(&self) -> &[Step] {
         &self.branches[self.current].inputs
     }
 
     /// The scenario with everything done in this branch written into its script.
-    #[must_use]
     pub fn to_scenario(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario);
         scenario.script.extend(self.inputs().iter().cloned());
@@ -313,13 +290,11 @@ impl Session {
     }
 
     /// The scenario as it was given.
-    #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
     /// The number of the scenario: it changes when another one is put in its place, and back when that is undone.
-    #[must_use]
     pub fn run(&self) -> u32 {
         self.run
     }

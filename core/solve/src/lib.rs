@@ -187,7 +187,6 @@ pub fn kinds() -> impl Iterator<Item = &'static str> {
 /// );
 /// assert!(!answers.all_solved);
 /// ```
-#[must_use]
 pub fn solve(text: &str) -> Answers {
     solve_with_notes(text).0
 }

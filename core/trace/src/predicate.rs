@@ -120,13 +120,11 @@ impl Predicate {
     }
 
     /// The sentence that something of this kind just happened.
-    #[must_use]
     pub fn on(happening: Happening) -> Self {
         Self { text: format!("on {}", happening.name()), test: Test::On(happening) }
     }
 
     /// As it was written.
-    #[must_use]
     pub fn text(&self) -> &str {
         &self.text
     }
@@ -141,19 +139,16 @@ impl Predicate {
 
     /// Whether it is true, when `happened` is what happened last. What is not there (a node that never was) is nothing in
     /// particular: no sentence about it is true.
-    #[must_use]
     pub fn holds(&self, facts: &(impl Facts + ?Sized), happened: Happened) -> bool {
         self.test.holds(facts, happened)
     }
 
     /// True when it names a figure of `expect`, which costs far more to find than anything else.
-    #[must_use]
     pub fn has_figure(&self) -> bool {
         self.test.has_figure()
     }
 
     /// What it waits for, when it is true as soon as one of these happens, and only then.
-    #[must_use]
     pub fn happening(&self) -> Option<Happening> {
         match self.test {
             Test::On(happening) => Some(happening),
@@ -249,7 +244,6 @@ impl Subject {
     }
 
     /// Its number now; `None` when there is no such figure.
-    #[must_use]
     pub fn value(&self, facts: &(impl Facts + ?Sized)) -> Option<f64> {
         match &self.0 {
             Form::Quantity(quantity) => quantity.value(facts),

@@ -397,7 +397,6 @@ impl MessageKind {
     ];
 
     /// What a message between control nodes is.
-    #[must_use]
     pub fn between_replicas(name: MessageName) -> Self {
         match name.protocol {
             0 => Self::FIRST[usize::from(name.kind)],
@@ -406,7 +405,6 @@ impl MessageKind {
     }
 
     /// What a message between control nodes is for, whatever its protocol calls it; `None` for all others.
-    #[must_use]
     pub fn purpose(self) -> Option<Purpose> {
         let first = || Self::FIRST.iter().position(|kind| *kind == self);
         match self {

@@ -30,7 +30,6 @@ pub struct Claim {
 
 impl Claim {
     /// Whether the value lies within its bounds.
-    #[must_use]
     pub fn is_met(&self) -> bool {
         let Bounds { min, max } = self.bounds;
         self.value.is_some_and(|value| min.is_none_or(|min| min <= value) && max.is_none_or(|max| value <= max))
@@ -63,7 +62,6 @@ impl fmt::Display for Claim {
 }
 
 /// Checks every expectation of `scenario` at the moment of `view` and `facts`, usually the end of the run.
-#[must_use]
 pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
     let value = |name: &str| value(view, facts, name).filter(|_| !is_over_nothing(view, &released_name(name)));
     let claim = |(name, bounds): (&String, &Bounds)| Claim { name: name.clone(), bounds: *bounds, value: value(name) };
@@ -87,14 +85,12 @@ fn is_over_nothing(view: &View, key: &str) -> bool {
 }
 
 /// The value of what an expectation names: a metric or a condition.
-#[must_use]
 pub fn value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     figure(view, name).or_else(|| Subject::parse(name).ok()?.value(facts))
 }
 
 /// The value of a metric such as `all.turnaround.mean`, `tasks.completed`, `classes.web.wait.p90`,
 /// `workers.w1.utilisation` or `services.web.ready`; `None` when there is none.
-#[must_use]
 pub fn figure(view: &View, name: &str) -> Option<f64> {
     let key = released_name(name);
     let name = key.as_str();

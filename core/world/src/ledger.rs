@@ -89,13 +89,11 @@ impl Ledger {
     }
 
     /// What the sessions say of a client's command; a reply is its first place in the log.
-    #[must_use]
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, Index> {
         self.sessions.admit(stamp)
     }
 
     /// How many sessions are open.
-    #[must_use]
     pub fn sessions(&self) -> usize {
         self.sessions.len()
     }
@@ -185,7 +183,6 @@ impl Ledger {
     }
 
     /// True when a command was recorded before, so that it changes nothing and may be acknowledged.
-    #[must_use]
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn knows(&self, command: &Command) -> bool {
         match *command {
@@ -203,7 +200,6 @@ impl Ledger {
     }
 
     /// True for a report that was recorded before under the same attempt number.
-    #[must_use]
     pub fn repeats(&self, command: &Command) -> bool {
         let stands = |task, node, attempt, status| {
             let same = |record: &Record| {
@@ -219,7 +215,6 @@ impl Ledger {
     }
 
     /// The current attempt number, when a report carries one that can never be current again.
-    #[must_use]
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn fences(&self, command: &Command) -> Option<u32> {
         let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) = *command else {
@@ -238,13 +233,11 @@ impl Ledger {
     }
 
     /// True for a task that was completed, however long ago.
-    #[must_use]
     pub fn is_done(&self, task: TaskId) -> bool {
         task.0 < self.forgotten || self.get(task).is_some_and(|record| record.status == Some(TaskStatus::Completed))
     }
 
     /// How many bytes it takes to send a copy.
-    #[must_use]
     pub fn bytes(&self) -> u64 {
         let sessions = self.sessions.len() * 16 + self.sessions.replies() * 12;
         let tasks = self.records.len() * 32 + self.strays.len() * 12;
@@ -253,13 +246,11 @@ impl Ledger {
 
     /// What is known of a node.
     #[inline]
-    #[must_use]
     pub fn node(&self, node: NodeId) -> NodeRecord {
         self.nodes.get(node.index()).copied().unwrap_or_default()
     }
 
     /// The choice of a policy in force; `None` for that of the scenario.
-    #[must_use]
     pub fn policy(&self, family: PolicyFamily) -> Option<u16> {
         self.policies[family as usize]
     }
@@ -282,7 +273,6 @@ impl Ledger {
 
     /// What is known of a task; `None` when it was never heard of or ended long ago.
     #[inline]
-    #[must_use]
     pub fn get(&self, task: TaskId) -> Option<&Record> {
         self.records.get(task.0.checked_sub(self.forgotten)? as usize).filter(|record| record.status.is_some())
     }

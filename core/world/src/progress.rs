@@ -74,7 +74,6 @@ macro_rules! causes {
             pub const ALL: &'static [Self] = &[$(Self::$name,)+];
 
             /// A clause in English, where `{0}` stands for [`Unfinished::subject`].
-            #[must_use]
             pub fn words(self) -> &'static str {
                 match self { $(Self::$name => $words,)+ }
             }
@@ -110,7 +109,6 @@ causes! {
 
 impl Unfinished {
     /// The sentence, with [`Unfinished::since`] written as given.
-    #[must_use]
     pub fn worded(&self, since: &str) -> String {
         let Self { tasks, stuck, .. } = *self;
         if tasks == 0 {

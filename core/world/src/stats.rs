@@ -50,7 +50,6 @@ pub struct Sample {
 impl Sample {
     /// The sample of a task with this work.
     #[inline]
-    #[must_use]
     pub fn new(work: Duration, response: Duration, wait: Duration, turnaround: Duration) -> Self {
         // A quotient of two floats is the same on every host, and faster than one of two integers.
         let slowdown = turnaround.0 as f64 * SLOWDOWN_UNIT / (work.0.max(1)) as f64;
@@ -111,7 +110,6 @@ impl Mean {
     }
 
     /// The mean in seconds; 0 of nothing.
-    #[must_use]
     pub fn mean(&self) -> f64 {
         self.sum as f64 / self.count.max(1) as f64 / 1e6
     }
@@ -193,19 +191,16 @@ impl ClassStats {
     }
 
     /// How many tasks were completed.
-    #[must_use]
     pub fn tasks(&self) -> u64 {
         self.tasks
     }
 
     /// How many of them were done after their deadline.
-    #[must_use]
     pub fn late(&self) -> u64 {
         self.due.late
     }
 
     /// The figures as people read them.
-    #[must_use]
     pub fn summary(&self) -> Summary {
         self.summary_with(std::iter::empty())
     }
@@ -272,7 +267,6 @@ impl ClassStats {
 }
 
 /// Jain's fairness index of some amounts: (Σx)² / (n Σx²); 1 when all are equal or all zero.
-#[must_use]
 pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
     let (count, sum, squares) =
         amounts.fold((0.0, 0.0, 0.0), |(count, sum, squares), x| (count + 1.0, sum + x, squares + x * x));

@@ -12,7 +12,6 @@ use switchyard_scenario::{All, ChangeWay, Faults, Impair, Input, Scenario, Slow,
 const FAULTS_MAX: usize = 2_000;
 
 /// The faults of a scenario, in the order of their moments; none when it asks for none.
-#[must_use]
 pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Vec<Step> {
     scenario.faults.as_ref().map_or_else(Vec::new, |faults| drawn(faults, scenario.seed, controls, workers))
 }

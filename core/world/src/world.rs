@@ -300,31 +300,26 @@ impl World {
     }
 
     /// The first safety violation, if there was one.
-    #[must_use]
     pub fn broken(&self) -> Option<Violation> {
         self.broken
     }
 
     /// The present moment.
-    #[must_use]
     pub fn now(&self) -> Time {
         self.now
     }
 
     /// The number that the next event will have.
-    #[must_use]
     pub fn next_seq(&self) -> Seq {
         self.next
     }
 
     /// How many steps were taken. The operations of scripts count as steps.
-    #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
     /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
-    #[must_use]
     pub fn until(&self) -> Time {
         self.setup.until
     }
@@ -340,7 +335,6 @@ impl World {
     }
 
     /// How many inputs were let happen by [`World::schedule`] beyond those of the scenario's script.
-    #[must_use]
     pub fn scheduled(&self) -> usize {
         self.script.len() - self.setup.scripted
     }
@@ -353,13 +347,11 @@ impl World {
 
     /// True when nothing is left to happen but heartbeats, unless an input is to come; or when only that an input is to
     /// come has kept it going. What was seen then means nothing where no input comes.
-    #[must_use]
     pub fn is_lull(&self) -> bool {
         self.strayed || (!self.must_decide() && self.rests())
     }
 
     /// About how many bytes a copy of it takes: what grows with nodes, tasks and logs.
-    #[must_use]
     pub fn weight(&self) -> usize {
         const WORKER: usize = 2_048;
         const ENTRY: usize = 96;

@@ -19,7 +19,6 @@ pub use tikv::Tikv;
 pub type Command = [u8; 16];
 
 /// The command with this number.
-#[must_use]
 pub fn command(number: u64) -> Command {
     u128::from(number).to_le_bytes()
 }

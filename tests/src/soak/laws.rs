@@ -22,7 +22,6 @@ type Verdict = Result<bool, String>;
 type Law<T> = (&'static str, fn(&T) -> Verdict);
 
 /// The scenario of a seed, as the laws of conservation run it.
-#[must_use]
 pub fn scenario(seed: u64) -> Scenario {
     Draw::new(seed).scenario()
 }

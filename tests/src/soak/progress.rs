@@ -258,7 +258,6 @@ impl Draw {
 }
 
 /// The scenario of a seed.
-#[must_use]
 pub fn scenario(seed: u64) -> Scenario {
     Draw::of(seed).0
 }

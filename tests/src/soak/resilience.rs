@@ -34,7 +34,6 @@ const DETECTORS: &str = "{fixed_timeout: {heartbeat: 200ms, timeout: 1s}}|{phi_a
     |{chen: {heartbeat: 200ms}}|{swim: {period: 300ms, suspicion: 2}}|{gossip: {period: 150ms, fail: 2s}}";
 
 /// The scenario of a seed.
-#[must_use]
 pub fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, NAME);
     let protocol = Trial::all().nth(rng.below(2 * Trial::all().count() as u64) as usize);

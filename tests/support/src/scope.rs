@@ -9,13 +9,11 @@ pub const ALL: &str = "SWITCHYARD_ALL";
 pub const SKIPPED: &str = "skipped: ";
 
 /// True in a run with `--all`.
-#[must_use]
 pub fn is_all() -> bool {
     std::env::var_os(ALL).is_some()
 }
 
 /// How many cases a test tries: `all` under `--all`, else `usual`.
-#[must_use]
 pub fn cases<T>(usual: T, all: T) -> T {
     if is_all() { all } else { usual }
 }
@@ -40,7 +38,6 @@ pub fn needed<T>(program: &str, found: Option<T>) -> Option<T> {
 }
 
 /// True when a program can be started; false after [`missing`] has reported it.
-#[must_use]
 pub fn has_program(program: &str) -> bool {
     needed(program, Command::new(program).arg("--version").output().ok()).is_some()
 }

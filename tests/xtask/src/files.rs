@@ -23,7 +23,6 @@ pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
 }
 
 /// What stands in names for the content of files.
-#[must_use]
 pub fn hash(contents: &[&[u8]]) -> String {
     let mut hasher = DefaultHasher::new();
     contents.iter().for_each(|content| hasher.write(content));

@@ -141,7 +141,6 @@ pub fn tool(root: &Path, name: &str) -> Result<PathBuf> {
 }
 
 /// Where cargo leaves what it builds.
-#[must_use]
 pub fn target(root: &Path) -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from)
 }

@@ -34,7 +34,6 @@ pub struct Report {
 
 impl Report {
     /// Of a run that begins now.
-    #[must_use]
     pub fn begin() -> Self {
         let (times, skipped, failures) = Default::default();
         Self { start: Instant::now(), counts: Summary::default(), deferred: 0, times, skipped, failures }
@@ -74,13 +73,11 @@ impl Report {
     }
 
     /// The failures counted so far.
-    #[must_use]
     pub fn failed(&self) -> usize {
         self.counts.failed
     }
 
     /// True when no step failed.
-    #[must_use]
     pub fn is_green(&self) -> bool {
         self.failures.is_empty()
     }

@@ -50,7 +50,6 @@ fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
 }
 
 /// The file that says of which sources the finished site in `dist/` is.
-#[must_use]
 pub fn stamp(root: &Path) -> PathBuf {
     root.join("target/site-made-of")
 }

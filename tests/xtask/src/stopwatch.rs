@@ -9,7 +9,6 @@ use std::{
 };
 
 /// How many tests libtest runs at once.
-#[must_use]
 pub fn threads() -> usize {
     let asked = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());
     asked.unwrap_or_else(|| thread::available_parallelism().map_or(1, usize::from))
@@ -26,7 +25,6 @@ pub struct Stopwatch {
 
 impl Stopwatch {
     /// For programs that run so many tests at once.
-    #[must_use]
     pub fn new(threads: usize) -> Self {
         Self { threads, start: Instant::now(), ends: Vec::new() }
     }

@@ -6,25 +6,21 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlElement, ResizeObserver, Window};
 
 /// The window, which every page has.
-#[must_use]
 pub fn window() -> Option<Window> {
     web_sys::window()
 }
 
 /// The document.
-#[must_use]
 pub fn document() -> Option<Document> {
     window()?.document()
 }
 
 /// The element of the whole document, which carries language and theme.
-#[must_use]
 pub fn root() -> Option<Element> {
     document()?.document_element()
 }
 
 /// The first element that a selector matches.
-#[must_use]
 pub fn element(selector: &str) -> Option<Element> {
     document()?.query_selector(selector).ok()?
 }
@@ -38,7 +34,6 @@ pub fn focus_first(selector: &str) {
 }
 
 /// The `message` of an error or of an error's event.
-#[must_use]
 pub fn error_message(error: &JsValue) -> String {
     Reflect::get(error, &"message".into()).ok().and_then(|message| message.as_string()).unwrap_or_default()
 }

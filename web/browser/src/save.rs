@@ -18,7 +18,6 @@ pub fn download(blob: &Blob, name: &str) -> Result<(), JsValue> {
 }
 
 /// Puts `text` on the clipboard; `None` where the browser has none for this page, as on an address without https.
-#[must_use]
 pub fn copy(text: &str) -> Option<js_sys::Promise> {
     let clipboard = window()?.navigator().clipboard();
     if clipboard.is_undefined() {

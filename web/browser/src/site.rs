@@ -5,19 +5,16 @@ use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 /// Searches the site. The promise gives an array of `{href, kind, title}`, the best first.
-#[must_use]
 pub fn search(words: &str) -> Option<Promise> {
     call("find", &words.into(), &JsValue::UNDEFINED)
 }
 
 /// Leaves the page for the program in `folder`, which opens the files. The promise fails where the browser stores nothing.
-#[must_use]
 pub fn hand_over(files: &Array, folder: &str) -> Option<Promise> {
     call("handOver", files, &folder.into())
 }
 
 /// Starts to encode SVG figures as `webm` or `gif`. The promise gives the function that `static/clip/clip.js` describes.
-#[must_use]
 pub fn encode_clip(frames: &Array, format: &str) -> Option<Promise> {
     call("clip", frames, &format.into())
 }

@@ -4,7 +4,6 @@ use crate::window;
 use web_sys::Storage;
 
 /// What was stored under `key`.
-#[must_use]
 pub fn stored(key: &str) -> Option<String> {
     storage()?.get_item(&format!("switchyard.{key}")).ok()?
 }

@@ -3,19 +3,16 @@
 use crate::window;
 
 /// True when the system asks for light ink on dark ground.
-#[must_use]
 pub fn is_dark() -> bool {
     matches_media("(prefers-color-scheme: dark)")
 }
 
 /// True when the system asks for little motion.
-#[must_use]
 pub fn motion_is_unwelcome() -> bool {
     matches_media("(prefers-reduced-motion: reduce)")
 }
 
 /// True when a media query matches.
-#[must_use]
 pub fn matches_media(media: &str) -> bool {
     window().and_then(|window| window.match_media(media).ok()?).is_some_and(|query| query.matches())
 }

@@ -27,7 +27,6 @@ pub struct Bound {
 
 impl Bound {
     /// A hash of its files and of the script that starts it.
-    #[must_use]
     pub fn hash(&self, start: &str) -> String {
         hash(&[self.script.as_bytes(), &self.wasm, self.interpreter.as_deref().unwrap_or_default(), start.as_bytes()])
     }

@@ -1,20 +1,17 @@
 //! Scripts and style sheets without their comments and their indentation.
 
 /// A script without indentation, empty lines and lines of comment. In none of the site's does a string have any that count.
-#[must_use]
 pub fn trimmed(script: &str) -> String {
     let lines = script.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//"));
     lines.flat_map(|line| [line, "\n"]).collect()
 }
 
 /// A text without its comments.
-#[must_use]
 pub fn without(text: &str, opening: &str, closing: &str) -> String {
     text.split(closing).map(|part| part.split_once(opening).map_or(part, |(code, _)| code)).collect()
 }
 
 /// A style sheet without comments, indentation and the spaces around punctuation. No string in the page's sheets has any of these.
-#[must_use]
 pub fn stripped(sheet: &str) -> String {
     let code = without(sheet, "/*", "*/");
     let lines = code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect();

@@ -39,7 +39,6 @@ pub fn write(site: &Path, name: &str, program: &[u8]) -> Result<()> {
 }
 
 /// True for the files that this module writes.
-#[must_use]
 pub fn is_own(name: &str) -> bool {
     name.ends_with(ENDING) || name.starts_with(UNPACKER)
 }

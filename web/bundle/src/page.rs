@@ -114,7 +114,6 @@ fn replaced(page: &str, mut by: impl FnMut(&str) -> Result<String>) -> Result<St
 }
 
 /// The value of an attribute of a tag.
-#[must_use]
 pub fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
     let opening = format!("{name}=\"");
     let own = |(at, _): &(usize, &str)| tag[..*at].ends_with(char::is_whitespace);

@@ -25,7 +25,6 @@ pub enum Replay {
 
 impl Run {
     /// Runs its scenario as far as the run got.
-    #[must_use]
     pub fn replay(&self, scenario: &Scenario) -> Replay {
         let world = (self.events <= EVENTS_MAX).then(|| World::new(scenario).ok()).flatten();
         let Some(mut world) = world else { return Replay::Untried };

@@ -27,7 +27,6 @@ pub fn install(source: fn() -> JsValue) {
 
 /// The source for a page or a worker: the file beside the worker's loader, whose name has the same hash. A figure in one
 /// file has the bytes at hand.
-#[must_use]
 pub fn beside_worker() -> JsValue {
     let global = js_sys::global();
     let named = || {

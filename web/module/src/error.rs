@@ -45,7 +45,6 @@ impl Thrown {
     }
 
     /// An argument is none of those that are taken.
-    #[must_use]
     pub fn argument(message: &str) -> Self {
         Self::new("TypeError", message)
     }

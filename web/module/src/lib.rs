@@ -34,7 +34,6 @@ const TYPES: &'static str = include_str!("../types.d.ts");
 
 /// The version of the simulation, such as `0.1.0`. Runs of one version are the same everywhere, to the last bit.
 #[wasm_bindgen]
-#[must_use]
 pub fn version() -> String {
     env!("CARGO_PKG_VERSION").to_owned()
 }

@@ -70,56 +70,48 @@ impl Session {
 
     /// The present moment.
     #[wasm_bindgen(getter)]
-    #[must_use]
     pub fn now(&self) -> f64 {
         seconds(self.inner.now())
     }
 
     /// When the run ends; `Infinity` when the scenario sets no end.
     #[wasm_bindgen(getter)]
-    #[must_use]
     pub fn until(&self) -> f64 {
         seconds(self.inner.until())
     }
 
     /// How far this branch has been simulated; never before `now`.
     #[wasm_bindgen(getter, js_name = knownUntil)]
-    #[must_use]
     pub fn known_until(&self) -> f64 {
         seconds(self.inner.known_until())
     }
 
     /// True when nothing is left to happen.
     #[wasm_bindgen(getter, js_name = isOver)]
-    #[must_use]
     pub fn is_over(&self) -> bool {
         self.inner.is_over()
     }
 
     /// The error of a script that has stopped the run, with its line.
     #[wasm_bindgen(getter, js_name = scriptError)]
-    #[must_use]
     pub fn script_error(&self) -> Option<String> {
         self.inner.world().script_fault().map(ToString::to_string)
     }
 
     /// How many events have happened: the number of the next one.
     #[wasm_bindgen(getter)]
-    #[must_use]
     pub fn events(&self) -> f64 {
         self.next() as f64
     }
 
     /// The hash of all events so far: 16 hexadecimal digits, equal on every host for equal runs.
     #[wasm_bindgen(getter)]
-    #[must_use]
     pub fn fingerprint(&self) -> String {
         self.inner.fingerprint().to_string()
     }
 
     /// For a link to a run that comes to something else with this version: how far it is the same.
     #[wasm_bindgen(getter)]
-    #[must_use]
     pub fn departure(&self) -> Option<String> {
         self.departure.clone()
     }
@@ -290,7 +282,6 @@ impl Session {
 
     /// The number of the present branch.
     #[wasm_bindgen(getter)]
-    #[must_use]
     pub fn branch(&self) -> u32 {
         self.inner.branch().0
     }

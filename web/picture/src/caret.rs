@@ -8,7 +8,6 @@ enum Open<'a> {
 }
 
 /// The path of the field at `caret`, counted in UTF-16 units as a browser does, without list indices: `nodes.cpu`. Empty outside all fields.
-#[must_use]
 pub fn field_at(text: &str, caret: usize) -> String {
     let units = text.char_indices().flat_map(|(at, sign)| std::iter::repeat_n(at, sign.len_utf16())).nth(caret);
     let caret = units.unwrap_or(text.len());

@@ -73,7 +73,6 @@ fn is_exercise(scenario: &Scenario) -> bool {
 
 impl Cues {
     /// Nothing is known yet.
-    #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
         Self { edition: u64::MAX, chooses: is_exercise(scenario), ..Self::default() }
     }
@@ -90,25 +89,21 @@ impl Cues {
     }
 
     /// The last cue until `now`.
-    #[must_use]
     pub fn last(&self, now: Time) -> Option<&Cue> {
         self.until(now).last()
     }
 
     /// All cues until `now`.
-    #[must_use]
     pub fn until(&self, now: Time) -> &[Cue] {
         &self.cues[..self.cues.partition_point(|cue| cue.at <= now)]
     }
 
     /// When the next cue after `now` is.
-    #[must_use]
     pub fn after(&self, now: Time) -> Option<Time> {
         self.cues.get(self.until(now).len()).map(|cue| cue.at)
     }
 
     /// When the last cue before `now` was.
-    #[must_use]
     pub fn before(&self, now: Time) -> Option<Time> {
         self.cues[..self.cues.partition_point(|cue| cue.at < now)].last().map(|cue| cue.at)
     }
@@ -187,7 +182,6 @@ impl Cues {
 }
 
 /// How long a way to a cue is watched, in simulated time: of a longer one, the end.
-#[must_use]
 pub fn run_up(from: Time, to: Time, second: Duration) -> Time {
     const WATCHED: u64 = 8;
     const RUN_UP: u64 = 3;

@@ -106,7 +106,6 @@ impl Wanted {
     }
 
     /// The parameters that ask for this, without those that say what is usual anyway: [`Wanted::read`] gives the same.
-    #[must_use]
     pub fn asked(&self) -> Vec<(&'static str, String)> {
         let stage = if self.embed.subject { "subject" } else { "stage" };
         let views: Vec<_> =
@@ -127,7 +126,6 @@ impl Wanted {
 
     /// How high the figure wants to be where it is so wide, in CSS pixels. Below a width an exercise stands under its figure;
     /// its own height is known where it is drawn.
-    #[must_use]
     pub fn height(&self, width: f64, drawn: Option<u32>) -> u32 {
         let usual = if width < 640.0 { 420 } else { 260 };
         let below = self.exercise.is_some() && width < BESIDE;
@@ -138,7 +136,6 @@ impl Wanted {
     }
 
     /// The same as the query of an address.
-    #[must_use]
     pub fn query(&self) -> String {
         form_urlencoded::Serializer::new(String::new()).extend_pairs(self.asked()).finish()
     }
@@ -164,7 +161,6 @@ impl Wanted {
     }
 
     /// Whether it needs the interpreter of scripts.
-    #[must_use]
     pub fn has_script(&self) -> bool {
         let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
         exercise.is_some_and(|found| found.coding().is_some() || found.exercise().scenario.has_script())

@@ -33,7 +33,6 @@ pub enum Side {
 
 impl Side {
     /// The id of an element of which each stage has its own.
-    #[must_use]
     pub fn id(self, name: &str) -> String {
         match self {
             Self::Here => name.to_owned(),
@@ -143,50 +142,42 @@ impl Deref for Frame {
 
 impl Frame {
     /// The session, for questions about the trace, the spans and single tasks. Nothing is changed through it.
-    #[must_use]
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()
     }
 
     /// Everything known of the frame's branch.
-    #[must_use]
     pub fn trace(&self) -> Ref<'_, Trace> {
         Ref::map(self.session.borrow(), |session| session.trace_of(self.branch).unwrap_or_else(|| session.trace()))
     }
 
     /// The worker with this id.
-    #[must_use]
     pub fn worker(&self, id: NodeId) -> Option<&WorkerView> {
         self.view.workers.get(id.index())
     }
 
     /// The control node with this id.
-    #[must_use]
     pub fn replica(&self, id: ReplicaId) -> Option<&ControlView> {
         self.view.control.iter().find(|node| node.id == id)
     }
 
     /// The control node that leads in the latest term, if one does.
-    #[must_use]
     pub fn leader(&self) -> Option<&ControlView> {
         let leads = |node: &&ControlView| node.replica.role == Role::Leader && node.health != Health::Crashed;
         self.view.control.iter().filter(leads).max_by_key(|node| node.replica.current_term)
     }
 
     /// The control node's name.
-    #[must_use]
     pub fn replica_name(&self, id: ReplicaId) -> String {
         self.replica(id).map_or_else(|| id.to_string(), |node| node.name.clone())
     }
 
     /// The node's name.
-    #[must_use]
     pub fn node_name(&self, id: NodeId) -> String {
         self.worker(id).map_or_else(|| self.session().node_name(id), |worker| worker.name.clone())
     }
 
     /// The task's name.
-    #[must_use]
     pub fn task_name(&self, id: TaskId) -> String {
         let comes = u64::from(id.0) >= self.view.tally.arrived;
         comes.then(|| self.coming(id)).flatten().unwrap_or_else(|| self.session().task_name(id))
@@ -204,31 +195,26 @@ impl Frame {
     }
 
     /// The container's name.
-    #[must_use]
     pub fn container_name(&self, id: ContainerId) -> String {
         self.session().container_name(id)
     }
 
     /// The container with this id, while it is there.
-    #[must_use]
     pub fn container(&self, id: ContainerId) -> Option<&ContainerView> {
         self.view.containers.iter().find(|container| container.id == id)
     }
 
     /// The service with this id.
-    #[must_use]
     pub fn service(&self, id: ServiceId) -> Option<&ServiceView> {
         self.view.services.get(id.index())
     }
 
     /// The service's name.
-    #[must_use]
     pub fn service_name(&self, id: ServiceId) -> String {
         self.service(id).map_or_else(|| id.to_string(), |service| service.name.clone())
     }
 
     /// The class's name, as this language shows it.
-    #[must_use]
     pub fn class_name(&self, lang: Lang, id: ClassId) -> String {
         let session = self.session();
         let shown = |class: &ClassView| class_name(lang, &session.scenario().title, &class.name).to_owned();
@@ -236,7 +222,6 @@ impl Frame {
     }
 
     /// True when nothing can follow: the run is over and all of it is behind.
-    #[must_use]
     pub fn at_end(&self) -> bool {
         self.view.over
             && self.protocols.iter().all(|lane| lane.view.over)

@@ -45,26 +45,22 @@ pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// The built-in scenario at `place`, or the default.
-#[must_use]
 pub fn builtin(place: usize) -> Option<Scenario> {
     builtin::scenario(TITLES.get(place).or(TITLES.first())?.0)
 }
 
 /// The place of this scenario among the built-in ones, when it is one of them, unchanged.
-#[must_use]
 pub fn place_of(scenario: &Scenario) -> Option<usize> {
     let key = builtin::key_of(scenario)?;
     TITLES.iter().position(|(known, _)| *known == key)
 }
 
 /// How many workers this scenario has, where the page can count them.
-#[must_use]
 pub fn workers_of(scenario: &Scenario) -> Option<u16> {
     u16::try_from(cost::worker_count(scenario)).ok()
 }
 
 /// How many workers this scenario has, when it is the default one with that many.
-#[must_use]
 pub fn scale_of(scenario: &Scenario) -> Option<u16> {
     let workers = workers_of(scenario)?;
     let default = builtin(0)?;
@@ -93,7 +89,6 @@ pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
 }
 
 /// The same for the files whose readers the page has anyway: a scenario, and a short table, as it may be pasted.
-#[must_use]
 pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<Opened> {
     /// It is read in a few frames.
     const TABLE_MAX: usize = 100_000;
@@ -112,7 +107,6 @@ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opti
 }
 
 /// The text of a file that holds a link, in whatever encoding it was saved.
-#[must_use]
 pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
     import::text(bytes).ok().filter(|text| link::is_link(text.trim()))
 }
@@ -127,7 +121,6 @@ pub fn skim(text: &str) {
 }
 
 /// An error with its place, in words.
-#[must_use]
 pub fn describe_refusal(lang: Lang, refusal: &Refusal) -> String {
     let place = match refusal.place {
         Some((line, column)) => lang.fill(Text::AtPlace, &[&line.to_string(), &column.to_string()]),

@@ -3,7 +3,6 @@
 use switchyard::clock::{Duration, SECOND, Time};
 
 /// A point in time as on a stopwatch: `0:12.413`, `1:02:03.400`.
-#[must_use]
 pub fn stamp(at: Time) -> String {
     let millis = at.0 / 1_000;
     let (seconds, millis) = (millis / 1_000, millis % 1_000);
@@ -16,7 +15,6 @@ pub fn stamp(at: Time) -> String {
 }
 
 /// A length of time with three digits that matter and its unit: `213 ms`, `1.24 s`, `3 min 20 s`.
-#[must_use]
 pub fn length(span: Duration) -> String {
     let micros = span.0;
     match micros {
@@ -30,13 +28,11 @@ pub fn length(span: Duration) -> String {
 }
 
 /// The same for seconds as the core's figures give them.
-#[must_use]
 pub fn seconds(value: f64) -> String {
     length(Duration::from_secs_f64(value).unwrap_or_default())
 }
 
 /// A size as it is told of files: `812 B`, `3.1 kB`, `1.31 MB`.
-#[must_use]
 pub fn bytes(count: usize) -> String {
     match count {
         0..1_000 => format!("{count} B"),
@@ -46,7 +42,6 @@ pub fn bytes(count: usize) -> String {
 }
 
 /// How often something happens, in the unit that gives the number a digit before the point: `3.8 /s`, `9.5 /h`.
-#[must_use]
 pub fn rate(per_second: f64) -> String {
     let (value, unit) = match per_second {
         0.0 => (0.0, "/s"),
@@ -58,7 +53,6 @@ pub fn rate(per_second: f64) -> String {
 }
 
 /// `value` with `digits` after the point, trailing zeros kept.
-#[must_use]
 pub fn decimal(value: f64, digits: u32) -> String {
     if !value.is_finite() {
         return "–".to_owned();
@@ -74,7 +68,6 @@ pub fn decimal(value: f64, digits: u32) -> String {
 }
 
 /// `value` with at most `digits` after the point, trailing zeros left out.
-#[must_use]
 pub fn short(value: f64, digits: u32) -> String {
     let text = decimal(value, digits);
     match text.contains('.') {
@@ -84,7 +77,6 @@ pub fn short(value: f64, digits: u32) -> String {
 }
 
 /// The number of a script, from a score or a key: with 3 decimals, or with all 6 below 1.
-#[must_use]
 pub fn scripted(score: i64) -> String {
     match switchyard::script::number(score) {
         number if number.abs() < 1e12 => short(number, if number.abs() < 1.0 { 6 } else { 3 }),
@@ -93,7 +85,6 @@ pub fn scripted(score: i64) -> String {
 }
 
 /// A share of one, in whole percent.
-#[must_use]
 pub fn percent(share: f64) -> String {
     decimal(share * 100.0, 0)
 }

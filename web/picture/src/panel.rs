@@ -43,25 +43,21 @@ macro_rules! tabs {
             pub const ALL: [Self; [$($key),*].len()] = [$(Self::$name),*];
 
             /// Its key, for links, ids and tests.
-            #[must_use]
             pub fn key(self) -> &'static str {
                 match self { $(Self::$name => $key,)* }
             }
 
             /// What the strip calls it.
-            #[must_use]
             pub fn label(self) -> Text {
                 match self { $(Self::$name => Text::$name,)* }
             }
 
             /// True when the run has something to show in it.
-            #[must_use]
             pub fn applies(self, frame: &Frame) -> bool {
                 match self { $(Self::$name => $applies(frame),)* }
             }
 
             /// The still figure of an embed that shows this panel alone.
-            #[must_use]
             pub fn still(self) -> Kind {
                 match self { $(Self::$name => Kind::$still,)* }
             }
@@ -73,7 +69,6 @@ panels!(tabs);
 
 impl Tab {
     /// The panel with this key.
-    #[must_use]
     pub fn of_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|tab| tab.key() == key)
     }
@@ -87,7 +82,6 @@ impl Default for Tab {
 }
 
 /// The tab to open a run with: the one that is open, unless it has nothing to show or the run is about something else.
-#[must_use]
 pub fn fitting(open: Tab, session: &Session) -> Tab {
     let view = session.view();
     // A lesson on consensus alone has nothing to show in a chart of tasks, and a run without a replicated control plane

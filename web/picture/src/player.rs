@@ -80,7 +80,6 @@ impl Player {
     }
 
     /// A player of a session, playing.
-    #[must_use]
     pub fn with(session: Session) -> Self {
         let speed = speed_for(session.scenario());
         let timeline = Timeline::new(session.edition());
@@ -148,7 +147,6 @@ impl Player {
     }
 
     /// True while the run is not yet at the moment that is sought, or lanes are not at that of the run.
-    #[must_use]
     pub fn lags(&self) -> bool {
         self.sought.is_some() || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
@@ -229,7 +227,6 @@ impl Player {
     }
 
     /// True while time passes.
-    #[must_use]
     pub fn playing(&self) -> bool {
         self.playing
     }
@@ -243,7 +240,6 @@ impl Player {
     }
 
     /// The speed that was chosen, where it is not the one that the run begins with.
-    #[must_use]
     pub fn own_speed(&self) -> Option<Speed> {
         Some(self.speed).filter(|speed| *speed != speed_for(self.session.borrow().scenario()))
     }
@@ -286,19 +282,16 @@ impl Player {
     }
 
     /// The moment, for the painter: made anew, cheaper than a frame.
-    #[must_use]
     pub fn view(&self) -> View {
         self.session.borrow().view()
     }
 
     /// The run itself, for the address bar and the crash box.
-    #[must_use]
     pub fn session(&self) -> &Rc<RefCell<Session>> {
         &self.session
     }
 
     /// The frame after all lanes have caught up, however long that takes.
-    #[must_use]
     pub fn settled_frame(&mut self) -> Frame {
         self.follow_protocols();
         self.catch_up(|| false);
@@ -306,7 +299,6 @@ impl Player {
     }
 
     /// The moment as all panels see it.
-    #[must_use]
     pub fn frame(&mut self) -> Frame {
         if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
             self.follow_protocols();

@@ -5,13 +5,11 @@ use switchyard::trace::Site;
 use switchyard::view::{ControlView, Health, View};
 
 /// True while a node takes part: it is neither down nor paused.
-#[must_use]
 pub fn is_awake(node: &ControlView) -> bool {
     matches!(node.health, Health::Up | Health::Slow)
 }
 
 /// True when a node can exchange messages with a majority of the voters, itself among them.
-#[must_use]
 pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
     let is_cut =
         |from: &ControlView, to: &ControlView| view.cuts.contains(&(Site::Control(from.id), Site::Control(to.id)));
@@ -23,7 +21,6 @@ pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
 }
 
 /// True when the leader is named by a lease, which does not rest on a majority.
-#[must_use]
 pub fn is_leased(view: &View) -> bool {
     view.protocol
         .and_then(|protocol| profile(protocol.key))
@@ -31,7 +28,6 @@ pub fn is_leased(view: &View) -> bool {
 }
 
 /// True when a node could win an election.
-#[must_use]
 pub fn can_elect(view: &View) -> bool {
     view.control.iter().any(|node| reaches_majority(view, node)) || is_leased(view)
 }

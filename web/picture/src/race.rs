@@ -36,7 +36,6 @@ pub struct Choice {
 
 impl Choice {
     /// The lanes that a scenario names, as far as they fit it.
-    #[must_use]
     pub fn named(scenario: &Scenario) -> Vec<Self> {
         let lane = |text: &String| {
             let setting = race::setting(text).ok()?;
@@ -47,20 +46,17 @@ impl Choice {
     }
 
     /// A lane with these policies, and those of `sets` that the page takes.
-    #[must_use]
     pub fn new(policies: Policies, mut sets: Vec<(String, String)>) -> Self {
         sets.retain(|(path, _)| path.split('.').next().is_some_and(|part| OTHER_PARTS.contains(&part)));
         Self { policies, sets }
     }
 
     /// The policies of a scenario.
-    #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         Self::new(scenario.policies.clone(), Vec::new())
     }
 
     /// What this lane sets in a scenario, by the name of its place: A, B, ...
-    #[must_use]
     pub fn setting(&self, place: usize) -> Setting {
         let policies = serde_json::to_string(&self.policies).ok().map(|json| ("policies".to_owned(), json));
         Setting {
@@ -71,13 +67,11 @@ impl Choice {
 }
 
 /// What a lane is called.
-#[must_use]
 pub fn letter(place: usize) -> char {
     char::from(b'A' + place.min(25) as u8)
 }
 
 /// The settings of several lanes.
-#[must_use]
 pub fn settings(choices: &[Choice]) -> Vec<Setting> {
     choices.iter().enumerate().map(|(place, choice)| choice.setting(place)).collect()
 }
@@ -112,7 +106,6 @@ pub struct LaneMoment {
 
 impl LaneMoment {
     /// The lane's session, for its bars and names.
-    #[must_use]
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()
     }
@@ -171,20 +164,17 @@ impl Lanes {
     }
 
     /// True when every lane is at `now`, or was stopped before it by a script.
-    #[must_use]
     pub fn are_at(&self, now: Time) -> bool {
         let is_at = |run: &Session| run.now() == now || run.now() < now && run.world().script_fault().is_some();
         self.lanes.iter().all(|lane| is_at(&lane.session.borrow()))
     }
 
     /// True when nothing is left to happen in any lane.
-    #[must_use]
     pub fn are_over(&self) -> bool {
         self.shown.iter().all(|lane| lane.view.over)
     }
 
     /// The last moment that all lanes shared.
-    #[must_use]
     pub fn shown(&self) -> Rc<[LaneMoment]> {
         Rc::clone(&self.shown)
     }

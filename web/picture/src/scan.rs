@@ -39,19 +39,16 @@ impl Scan {
     }
 
     /// How many were found.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.found.len()
     }
 
     /// True when none was found.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.found.is_empty()
     }
 
     /// How many of the found ones come before `next`.
-    #[must_use]
     pub fn before(&self, next: Seq) -> usize {
         self.found.partition_point(|seq| *seq < next)
     }

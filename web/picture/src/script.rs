@@ -33,7 +33,6 @@ workload:
 ///
 /// # Panics
 /// Never: a test opens each.
-#[must_use]
 pub fn sample(role: Role) -> (Scenario, Time) {
     let (scenario, seconds) = match role {
         Role::Queue => (Scenario::parse(TASKS).ok(), 12),
@@ -46,7 +45,6 @@ pub fn sample(role: Role) -> (Scenario, Time) {
 }
 
 /// The role whose decisions the picture of a subject shows.
-#[must_use]
 pub fn role_of(subject: Subject) -> Option<Role> {
     Some(match subject {
         Subject::Queue => Role::Queue,
@@ -59,13 +57,11 @@ pub fn role_of(subject: Subject) -> Option<Role> {
 }
 
 /// The first role that a script has in a scenario.
-#[must_use]
 pub fn scripted_role(scenario: &Scenario) -> Option<Role> {
     Role::ALL.into_iter().find(|role| scenario.policies.script(*role).is_some())
 }
 
 /// The role of a source, by the function that it defines.
-#[must_use]
 pub fn role_in(source: &str) -> Option<Role> {
     let words: Vec<_> = tokens::lines(source).into_iter().flatten().filter(|it| !it.text.trim().is_empty()).collect();
     let defines = |name: &str| words.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name);
@@ -73,7 +69,6 @@ pub fn role_in(source: &str) -> Option<Role> {
 }
 
 /// What a role is called, and its rule in a sentence.
-#[must_use]
 pub fn words(role: Role) -> [Text; 2] {
     match role {
         Role::Queue => [Text::QueueDiscipline, Text::ScriptLeadQueue],
@@ -101,7 +96,6 @@ pub fn compiled(role: Role, source: &str, old: Option<&Script>) -> Result<Script
 }
 
 /// The fault at which the start of a run stops, if any.
-#[must_use]
 pub fn trial(scenario: &Scenario) -> Option<Fault> {
     let mut session = Session::keeping(scenario.clone(), EVENTS_KEPT).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
@@ -109,14 +103,12 @@ pub fn trial(scenario: &Scenario) -> Option<Fault> {
 }
 
 /// A fault as a sentence with its line.
-#[must_use]
 pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
     let message = lang.told(&fault.sentence());
     if fault.line == 0 { message } else { lang.fill(Text::ScriptAtLine, &[&fault.line.to_string(), &message]) }
 }
 
 /// Why a run has stopped for good, if a script has stopped it.
-#[must_use]
 pub fn halt_sentence(lang: Lang, session: &Session) -> Option<String> {
     let halt = session.world().script_fault()?;
     Some(lang.fill(Text::ScriptHalted, &[&stamp(halt.at), &fault_sentence(lang, &halt.fault)]))

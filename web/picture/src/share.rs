@@ -19,13 +19,11 @@ const WORDS_MAX: usize = 16;
 pub const STOP_MAX: usize = 64;
 
 /// The words of a link that runs on at this speed until the sentence is true.
-#[must_use]
 pub fn until(sentence: &str, speed: Speed) -> BTreeMap<String, String> {
     [(format!("{STOP}0"), sentence.to_owned()), (SPEED.to_owned(), speed.label())].into()
 }
 
 /// The fragment of a link, with the player's stops and speed.
-#[must_use]
 pub fn encode(mut link: Link, player: &Player) -> String {
     // A sentence that is too long for a link's words stays with its reader.
     let stops = player.stops().filter(|text| text.len() <= STOP_MAX).enumerate();

@@ -52,31 +52,26 @@ impl Speed {
     pub const FASTEST: usize = LADDER.len() - 1;
 
     /// The speed at `rung`, or the fastest.
-    #[must_use]
     pub fn at(rung: usize) -> Self {
         Self(rung.min(Self::FASTEST))
     }
 
     /// Its place on the ladder.
-    #[must_use]
     pub fn rung(self) -> usize {
         self.0
     }
 
     /// The next faster one.
-    #[must_use]
     pub fn faster(self) -> Option<Self> {
         (self.0 < Self::FASTEST).then(|| Self(self.0 + 1))
     }
 
     /// The next slower one.
-    #[must_use]
     pub fn slower(self) -> Option<Self> {
         self.0.checked_sub(1).map(Self)
     }
 
     /// The slowest speed from 1× up at which a run of `length` is over within a few minutes.
-    #[must_use]
     pub fn fitting(length: Duration) -> Self {
         const PATIENCE: u64 = 240_000_000;
         let fits = |&rung: &usize| length.0 / LADDER[rung].0 <= PATIENCE;
@@ -84,14 +79,12 @@ impl Speed {
     }
 
     /// The fastest speed at which `length` takes so many microseconds to watch, or the slowest.
-    #[must_use]
     pub fn taking(length: Duration, micros: u64) -> Self {
         let takes = |&rung: &usize| length.0 * LADDER[rung].1 / LADDER[rung].0 >= micros;
         Self((0..LADDER.len()).rev().find(takes).unwrap_or(0))
     }
 
     /// As it is written: `1/10×`, `5×`.
-    #[must_use]
     pub fn label(self) -> String {
         match LADDER[self.0] {
             (num, 1) => format!("{num}×"),
@@ -100,20 +93,17 @@ impl Speed {
     }
 
     /// The speed that is written so.
-    #[must_use]
     pub fn named(label: &str) -> Option<Self> {
         (0..LADDER.len()).map(Self).find(|speed| speed.label() == label)
     }
 
     /// How many microseconds of simulated time `seconds` of real time are.
-    #[must_use]
     pub fn simulated(self, seconds: u64) -> u64 {
         let (num, den) = LADDER[self.0];
         seconds * 1_000_000 * num / den
     }
 
     /// How much simulated time `elapsed` real time is. What is left of a microsecond stays in `carry`.
-    #[must_use]
     pub fn advance(self, elapsed: Duration, carry: &mut Carry) -> Duration {
         let (num, den) = LADDER[self.0];
         let total = elapsed.0 * num * (1_000 / den) + carry.0;

@@ -61,7 +61,6 @@ impl Kind {
         [Self::Stage, Self::Lanes, Self::Gantt, Self::Log, Self::Charts, Self::Storyboard, Self::Subject];
 
     /// Its name on the command line and in files.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Stage => "stage",
@@ -75,7 +74,6 @@ impl Kind {
     }
 
     /// What it is called.
-    #[must_use]
     pub fn label(self) -> Text {
         match self {
             Self::Stage => Text::Stage,
@@ -130,7 +128,6 @@ impl Default for Request {
 }
 
 /// Draws the figure of a run at `at`, or at its end where it ends before. The player is another afterwards.
-#[must_use]
 pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     player.seek(at);
     let frame = player.settled_frame();
@@ -195,7 +192,6 @@ fn untouchable(mut element: Element) -> Element {
 }
 
 /// The title of the run's scenario, in the figure's language where it is one of those that come with the program.
-#[must_use]
 pub fn title(frame: &Frame, lang: Lang) -> String {
     let session = frame.session();
     let scenario = session.scenario();

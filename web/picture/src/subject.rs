@@ -49,13 +49,11 @@ pub struct Picture {
 
 impl Picture {
     /// The picture of a scenario; none where the whole cluster is its subject.
-    #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
         Self::of_subject(Subject::of(scenario))
     }
 
     /// The same where the subject is known, as in a frame.
-    #[must_use]
     pub fn of_subject(subject: Subject) -> Option<Self> {
         Some(match subject {
             Subject::Queue => queue::PICTURE,

@@ -67,7 +67,6 @@ impl TermHistory {
     }
 
     /// Who led in which term, the last first: the term, from when, and until when that node was something else.
-    #[must_use]
     pub fn leaders(&self) -> Vec<(u64, Time, Option<Time>)> {
         let mut ends = BTreeMap::new();
         let all = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));

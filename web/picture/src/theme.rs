@@ -21,7 +21,6 @@ impl Theme {
     pub const ALL: [Self; 4] = [Self::Auto, Self::Light, Self::Dark, Self::Projector];
 
     /// How the `data-theme` attribute spells it.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Auto => "auto",
@@ -32,7 +31,6 @@ impl Theme {
     }
 
     /// The theme with this key.
-    #[must_use]
     pub fn of_key(key: &str) -> Self {
         Self::ALL.into_iter().find(|theme| theme.key() == key).unwrap_or_default()
     }
@@ -49,7 +47,6 @@ impl Theme {
     }
 
     /// What the button says.
-    #[must_use]
     pub fn label(self) -> Text {
         match self {
             Self::Auto => Text::ThemeAuto,

@@ -26,7 +26,6 @@ const CLOCK: [u64; 18] = [
 ];
 
 /// The smallest round step that cuts `span` into at most `most` pieces.
-#[must_use]
 pub fn time_step(span: Duration, most: u64) -> Duration {
     let least = (span.0 / most.max(1)).max(1);
     if least < SECOND {
@@ -37,7 +36,6 @@ pub fn time_step(span: Duration, most: u64) -> Duration {
 }
 
 /// The ticks of a time axis from `from` to `to`, and what stands at each.
-#[must_use]
 pub fn times(from: Time, to: Time, most: u64) -> Vec<(Time, String)> {
     let step = time_step(to.since(from), most);
     let first = from.0.div_ceil(step.0);
@@ -46,7 +44,6 @@ pub fn times(from: Time, to: Time, most: u64) -> Vec<(Time, String)> {
 
 /// How far a timeline reaches that has to show `known`: a round time beyond it, so that it grows in rare steps and not
 /// all the time.
-#[must_use]
 pub fn reach(known: Time) -> Time {
     let known = known.0.max(10 * SECOND);
     let unit = 1 << (63 - known.leading_zeros()).saturating_sub(1);
@@ -55,7 +52,6 @@ pub fn reach(known: Time) -> Time {
 }
 
 /// A round number from `most` up for the top of a value axis.
-#[must_use]
 pub fn top(most: f64) -> f64 {
     let scale = 1_000.0;
     let scaled = (most.max(0.001) * scale + 0.999) as u64;

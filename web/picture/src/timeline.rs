@@ -62,7 +62,6 @@ pub struct Notable {
 
 impl Timeline {
     /// Nothing happened yet.
-    #[must_use]
     pub fn new(edition: u64) -> Self {
         Self {
             edition,
@@ -88,19 +87,16 @@ impl Timeline {
     }
 
     /// What went wrong or was changed, in order.
-    #[must_use]
     pub fn notable(&self) -> &[Notable] {
         &self.notable
     }
 
     /// The last mark before an event.
-    #[must_use]
     pub fn last_before(&self, next: Seq) -> Option<&Notable> {
         self.notable.iter().rev().find(|notable| notable.seq < next)
     }
 
     /// The class of a task and when it arrives, and how many of its class arrive with it and have lower numbers.
-    #[must_use]
     pub fn arrival(&self, task: TaskId) -> Option<(ClassId, Time, usize)> {
         let arrival = self.arrivals.get(task.index())?;
         let before = self.arrivals[..task.index()].iter().filter(|other| *other == arrival).count();
@@ -108,13 +104,11 @@ impl Timeline {
     }
 
     /// Who was what in which term.
-    #[must_use]
     pub fn term_history(&self) -> &TermHistory {
         &self.term_history
     }
 
     /// The stretches of time in which `node` was down, the last one open when it has not come back.
-    #[must_use]
     pub fn downs(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
         let mut downs: Vec<(Time, Option<Time>)> = Vec::new();
         for notable in self.notable.iter().filter(|notable| notable.node == Some(node)) {
@@ -128,7 +122,6 @@ impl Timeline {
     }
 
     /// How much happened in each of `columns` equal parts of the time until `reach`, as a share of the most.
-    #[must_use]
     pub fn heights(&self, reach: Time, columns: usize) -> Vec<f64> {
         let mut sums = vec![0_u64; columns];
         for (place, count) in self.counts.iter().enumerate() {
@@ -165,7 +158,6 @@ impl Timeline {
 }
 
 /// What an event is marked with, if it is worth a mark.
-#[must_use]
 pub fn mark_of(kind: &EventKind) -> Option<Mark> {
     match kind {
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } | EventKind::Broken { .. } => {
@@ -197,7 +189,6 @@ pub fn mark_of(kind: &EventKind) -> Option<Mark> {
 }
 
 /// The node that an event is about.
-#[must_use]
 pub fn node_of(event: &Event) -> Option<NodeId> {
     match event.kind {
         EventKind::TaskAssigned { node, .. }

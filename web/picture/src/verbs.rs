@@ -132,13 +132,11 @@ pub struct Action {
 }
 
 /// The verb with this key of the table.
-#[must_use]
 pub fn action(key: &str) -> Option<&'static Action> {
     ACTIONS.iter().find(|action| action.key == key)
 }
 
 /// What help and tooltips call a key of the table.
-#[must_use]
 pub fn shown(key: &str) -> String {
     if let Some(key) = key.strip_prefix("Ctrl+") {
         return format!("Ctrl {}", shown(key).to_ascii_uppercase());

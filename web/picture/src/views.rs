@@ -21,7 +21,6 @@ impl Embed {
     pub const STAGE: Self = Self { stage: true, subject: false, panel: None, controls: true };
 
     /// How the `data-embed` attribute spells what is there.
-    #[must_use]
     pub fn parts(self) -> String {
         let parts = [
             ("stage", self.stage),
@@ -33,13 +32,11 @@ impl Embed {
     }
 
     /// The still figure of what is there.
-    #[must_use]
     pub fn kind(self) -> Kind {
         self.panel.filter(|_| !self.stage).map_or(if self.subject { Kind::Subject } else { Kind::Stage }, Tab::still)
     }
 
     /// What shows the same as a still figure.
-    #[must_use]
     pub fn of(kind: Kind) -> Self {
         let alone = |panel: Tab| Self { stage: false, panel: Some(panel), ..Self::STAGE };
         let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && alone(*panel).kind() == kind);
@@ -47,7 +44,6 @@ impl Embed {
     }
 
     /// How high it wants to be where it is so wide, in CSS pixels.
-    #[must_use]
     pub fn height(self, width: f64) -> u32 {
         let stage = match width {
             _ if !self.stage => 0,

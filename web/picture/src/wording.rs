@@ -35,7 +35,6 @@ use switchyard::trace::{
 use vocabulary::Vocabulary;
 
 /// What happened, in one sentence without its full stop.
-#[must_use]
 pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let task = |id: TaskId| frame.task_name(id);
     let node = |id: NodeId| frame.node_name(id);
@@ -225,7 +224,6 @@ fn news_lasts(frame: &Frame) -> Duration {
 }
 
 /// Tells the moment.
-#[must_use]
 pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let view = &frame.view;
     let tally = &view.tally;
@@ -277,7 +275,6 @@ pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
 }
 
 /// The event as a sentence of its own. What a scenario calls something keeps its letters.
-#[must_use]
 pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
     const COMMON: [&str; 4] = ["the ", "all ", "safety ", "services "];
     let mut text = news(frame, lang, event);
@@ -302,7 +299,6 @@ pub fn news(frame: &Frame, lang: Lang, event: &Event) -> String {
 }
 
 /// What a place is called.
-#[must_use]
 pub fn site(frame: &Frame, lang: Lang, site: Site) -> String {
     match site {
         Site::Client(class) => lang.fill(Text::SiteClient, &[&frame.class_name(lang, class)]),
@@ -315,7 +311,6 @@ pub fn site(frame: &Frame, lang: Lang, site: Site) -> String {
 }
 
 /// The name of a policy by its place in its family's table.
-#[must_use]
 pub fn policy_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
     let index = usize::from(index);
     match family {
@@ -327,7 +322,6 @@ pub fn policy_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
 }
 
 /// What a message is called.
-#[must_use]
 pub fn message_name(lang: Lang, what: MessageKind) -> &'static str {
     lang.say(match what {
         MessageKind::Resilience(message) => incident::message_text(message),

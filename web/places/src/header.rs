@@ -4,7 +4,6 @@ use crate::{Node, Place, in_lang};
 use switchyard_diagram::Language;
 
 /// The logo and the links to all places. A narrow page shows the second list, which opens without a script.
-#[must_use]
 pub fn places(root: &str, language: Language, current: Option<Place>) -> Node {
     let link = |place: Place| {
         let mark = if Some(place) == current { "page" } else { "false" };
@@ -25,7 +24,6 @@ pub fn places(root: &str, language: Language, current: Option<Place>) -> Node {
 }
 
 /// The button of the search. It is invisible until `header.js` has run.
-#[must_use]
 pub fn search(language: Language) -> Node {
     let glass = Node::text("path", &[("d", "M10.2 10.2a4.5 4.5 0 1 1 .1-.1l4.2 4.4")], "");
     let label = Node::text("span", &[], in_lang(language, "Search", "搜索"));

@@ -56,20 +56,17 @@ impl Place {
     }
 
     /// Its folder in the site.
-    #[must_use]
     pub const fn folder(self) -> &'static str {
         self.line()[0]
     }
 
     /// What it is called.
-    #[must_use]
     pub fn name(self, language: Language) -> &'static str {
         let [_, english, chinese] = self.line();
         in_lang(language, english, chinese)
     }
 
     /// Its address from the root of the site. A program has one page for both languages.
-    #[must_use]
     pub fn address(self, language: Language) -> String {
         let page = match self {
             Self::Playground | Self::Laboratory => "/",
@@ -80,7 +77,6 @@ impl Place {
 }
 
 /// The text for a language.
-#[must_use]
 pub fn in_lang(language: Language, english: &'static str, chinese: &'static str) -> &'static str {
     if language == Language::Zh { chinese } else { english }
 }

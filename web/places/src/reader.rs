@@ -18,7 +18,6 @@ const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
 
 impl Place {
     /// The only program that reads a file of this name and beginning; `None` where both do, or neither is known to.
-    #[must_use]
     pub fn reading(name: &str, head: &[u8]) -> Option<Self> {
         if head.starts_with(b"\x1f\x8b") || head.starts_with(b"SQLite format 3") {
             return Some(Self::Playground);

@@ -49,20 +49,17 @@ const WORDS: [Word; 2] = [("skip", "Skip to the text", "跳到正文"), ("done",
 
 impl Book {
     /// A word of this book.
-    #[must_use]
     pub fn word(&self, lang: Lang, name: &str) -> &'static str {
         let line = self.words.iter().chain(&WORDS).find(|(known, ..)| *known == name);
         line.map_or("", |(_, english, chinese)| in_lang(lang, english, chinese))
     }
 
     /// The runs of its own scenarios, and of those that come with the program.
-    #[must_use]
     pub fn runs(&self) -> Runs {
         Runs::new(sources().join(self.source).join("scenarios"))
     }
 
     /// The way from its pages to the root of the site.
-    #[must_use]
     pub fn root(&self) -> String {
         "../".repeat(self.place.folder().split('/').count() + 1)
     }
@@ -80,7 +77,6 @@ pub fn read(folder: &str, lang: Lang) -> Result<Chapters> {
 }
 
 /// The folder of a language.
-#[must_use]
 pub fn folder_of(lang: Lang) -> &'static str {
     LANGUAGES.iter().find(|(known, _)| *known == lang).map_or("en", |(_, folder)| folder)
 }

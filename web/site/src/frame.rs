@@ -20,7 +20,6 @@ const WORDS: [book::Word; 2] = [
 ];
 
 /// The header of a written page, whose twin in the other language is at `other`.
-#[must_use]
 pub fn header(place: Option<Place>, lang: Lang, other: &str) -> String {
     let (tag, name) = (lang.other().tag(), in_lang(lang, "中文", "English"));
     let theme = in_lang(lang, "Light or dark", "浅色或深色");

@@ -45,7 +45,6 @@ pub const BOOK: Book = Book {
 };
 
 /// Where the lessons' sources are.
-#[must_use]
 pub fn sources() -> PathBuf {
     crate::sources().join("learn")
 }

@@ -22,7 +22,6 @@ use switchyard_places::in_lang;
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];
 
 /// The folder `static`. `SWITCHYARD_SOURCES` names that of another checkout.
-#[must_use]
 pub fn sources() -> PathBuf {
     let own = || Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("it lies in web/site").join("static");
     std::env::var_os("SWITCHYARD_SOURCES").map_or_else(own, PathBuf::from)

@@ -79,7 +79,6 @@ fn fill(chapter: &mut Chapter, lang: Lang, runs: &Runs, lessons: &Lessons) -> Re
 }
 
 /// Every policy, in a language.
-#[must_use]
 pub fn policies(lang: Lang) -> Vec<Policy> {
     FAMILIES.iter().flat_map(|family| (family.policies)(lang)).collect()
 }

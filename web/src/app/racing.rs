@@ -40,7 +40,6 @@ const WORTH_RACING: &[(&str, &[&str])] = &[
 ];
 
 /// The lanes that a race of this scenario begins with: a script and its rivals, what the table says, or the scenario as it is and another discipline.
-#[must_use]
 pub fn first_choices(scenario: &Scenario, key: Option<&str>) -> Vec<Choice> {
     let own = Choice::of(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {

@@ -109,7 +109,6 @@ fn line(scene: &Scene, how: How, seq: Seq, beside: bool) -> Html {
 }
 
 /// How a thing follows from another, in a word or two.
-#[must_use]
 pub fn how_text(lang: Lang, how: How) -> &'static str {
     lang.say(match how {
         How::Cause => Text::HowCause,

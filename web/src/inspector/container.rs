@@ -93,7 +93,6 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
 }
 
 /// How a container is drawn: its class in style sheets.
-#[must_use]
 pub fn state_class(container: &ContainerView) -> &'static str {
     card::crate_class(container.status)
 }

@@ -23,7 +23,6 @@ const SHOWN: usize = 8;
 const BRIEF: usize = 4;
 
 /// The decision in an event, if it holds one.
-#[must_use]
 pub fn decision(kind: &EventKind) -> Option<Why> {
     match kind {
         EventKind::TaskAssigned { why, .. }
@@ -98,7 +97,6 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
 }
 
 /// The decision of the event `seq` in two lines: what was decided, and the rule with what it compared.
-#[must_use]
 pub fn brief(scene: &Scene, seq: Seq) -> Option<(String, String)> {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
     let session = frame.session();
@@ -289,7 +287,6 @@ fn source(lang: Lang, source: &'static str) -> Html {
 }
 
 /// A compared number as its measure means it.
-#[must_use]
 pub fn score(measure: Measure, score: i64) -> String {
     match measure {
         Measure::Time => stamp(Time(score.max(0) as u64)),

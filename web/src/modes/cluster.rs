@@ -33,7 +33,6 @@ pub fn cluster(scene: &Scene, dump: &Dump) -> Html {
 }
 
 /// False for the keys of a run while a cluster hides it: arrows and the space bar then scroll.
-#[must_use]
 pub fn leaves_key_to(action: &Action) -> bool {
     !browser::is_drawn("cluster") || ["help", "palette", "language", "share", "back"].contains(&action.key)
 }

@@ -21,7 +21,6 @@ use switchyard_places::Place;
 use yew::{Html, classes, html};
 
 /// What textbooks call a discipline, and what that stands for.
-#[must_use]
 pub fn names(discipline: Discipline) -> [Text; 2] {
     match discipline {
         Discipline::Fcfs => [Text::JobsFcfs, Text::JobsFcfsLong],
@@ -35,7 +34,6 @@ pub fn names(discipline: Discipline) -> [Text; 2] {
 }
 
 /// What stands small below a discipline's name: the choice that decides its chart.
-#[must_use]
 pub fn rule_of(lang: Lang, discipline: Discipline, rules: &Rules) -> String {
     match discipline {
         Discipline::RoundRobin => lang.fill(Text::JobsQuantumOf, &[&number(rules.quantum.0)]),
@@ -47,7 +45,6 @@ pub fn rule_of(lang: Lang, discipline: Discipline, rules: &Rules) -> String {
 }
 
 /// A figure of the table.
-#[must_use]
 pub fn figure(time: Duration) -> String {
     short(time.as_secs_f64(), 2)
 }
@@ -176,7 +173,6 @@ fn fault(lang: Lang, fault: Fault) -> &'static str {
 }
 
 /// The results as a table for spreadsheets and documents: a row for each job, and the averages.
-#[must_use]
 pub fn copied(lang: Lang, jobs: &Jobs) -> Option<String> {
     let (plan, _) = jobs.plan();
     let schedule = plan.schedule().ok()??;

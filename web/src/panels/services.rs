@@ -47,7 +47,6 @@ pub enum Standing {
 
 impl Standing {
     /// How `service` is now.
-    #[must_use]
     pub fn of(scene: &Scene, service: &ServiceView) -> Self {
         let own = scene.frame.view.containers.iter().filter(|container| container.service == service.id);
         let is = |wanted: fn(ContainerStatus) -> bool| own.clone().any(|container| wanted(container.status));
@@ -65,7 +64,6 @@ impl Standing {
     }
 
     /// Its class in style sheets, a sign, and what it is called.
-    #[must_use]
     pub fn shown(self) -> (&'static str, &'static str, Text) {
         match self {
             Self::Waiting => ("waits", "○", Text::SvWaits),
@@ -116,7 +114,6 @@ pub fn panel(scene: &Scene) -> Html {
 }
 
 /// What a condition is called.
-#[must_use]
 pub fn condition_text(condition: Condition) -> Text {
     match condition {
         Condition::Started => Text::CondStarted,

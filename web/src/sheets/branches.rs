@@ -22,7 +22,6 @@ const ROWS: usize = 3;
 const ROW: usize = 10;
 
 /// What a branch is called.
-#[must_use]
 pub fn name(lang: Lang, branch: &BranchView) -> String {
     match (&branch.name, branch.parent) {
         (Some(name), _) => name.to_string(),
@@ -32,13 +31,11 @@ pub fn name(lang: Lang, branch: &BranchView) -> String {
 }
 
 /// What a branch of this number is called; nothing when it is not there.
-#[must_use]
 pub fn name_of(frame: &Frame, lang: Lang, id: BranchId) -> String {
     frame.branches.iter().find(|branch| branch.id == id).map_or_else(String::new, |branch| name(lang, branch))
 }
 
 /// An input as scenarios spell it, in a few words: `crash w1`.
-#[must_use]
 pub fn input_words(input: &Input) -> String {
     let step = Step { at: Time::ZERO, input: input.clone() };
     let Ok(serde_json::Value::Object(fields)) = serde_json::to_value(&step) else { return String::new() };
@@ -68,7 +65,6 @@ fn short_value(value: &serde_json::Value) -> Option<String> {
 }
 
 /// What a person did, in a few words.
-#[must_use]
 pub fn deed_words(lang: Lang, deed: &Deed) -> String {
     let text = match deed {
         Deed::Acted(input) => return input_words(input),
@@ -83,7 +79,6 @@ pub fn deed_words(lang: Lang, deed: &Deed) -> String {
 
 /// When `other` leaves the present branch: the first thing that was done in one and not in the other, or where one was
 /// opened out of the other.
-#[must_use]
 pub fn leaves(own: &BranchView, other: &BranchView) -> Time {
     let shared = own.inputs.iter().zip(&other.inputs).take_while(|(own, other)| own == other).count();
     let done = own.inputs.get(shared).into_iter().chain(other.inputs.get(shared)).map(|step| step.at).min();

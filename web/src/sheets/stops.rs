@@ -13,7 +13,6 @@ const EXAMPLES: [&str; 6] =
     ["two leaders", "no leader", "queue of w3 > 2", "task T7 finished", "on deadline miss", "workers down >= 2"];
 
 /// What an event of this kind is called.
-#[must_use]
 pub fn happening_text(kind: Happening) -> Text {
     match kind {
         Happening::Election => Text::HappenElection,

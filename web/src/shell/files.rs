@@ -27,7 +27,6 @@ const FILES_MAX: usize = 20_000;
 const HEAD: f64 = 131_072.0;
 
 /// The files of a picker, which is emptied: the same file may be chosen again after it was changed.
-#[must_use]
 pub fn picked(event: &Event) -> Vec<File> {
     let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return Vec::new() };
     let files = listed(input.files());
@@ -136,7 +135,6 @@ async fn prepare(bytes: &[u8]) {
 }
 
 /// True when what is dragged is a file, and not a piece of text.
-#[must_use]
 pub fn carries(event: &DragEvent) -> bool {
     event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
 }

@@ -9,7 +9,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 /// The verb that this key press asks for.
-#[must_use]
 pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
     if event.alt_key() || event.default_prevented() {
         return None;
@@ -44,7 +43,6 @@ fn remote(name: &str) -> Option<&'static str> {
 }
 
 /// The key as the table spells it: `Shift+` only where shift does not already make another character.
-#[must_use]
 pub fn named(key: &str, shift: bool) -> String {
     if key.chars().count() == 1 {
         return key.to_ascii_lowercase();

@@ -7,7 +7,6 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 
 /// An order and its number, if a message is one and comes from the page around this one.
-#[must_use]
 pub fn heard(event: &MessageEvent) -> Option<(f64, Result<Order, String>)> {
     let parent = browser::window()?.parent().ok()??;
     let source = event.source()?;

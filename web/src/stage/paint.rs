@@ -77,7 +77,6 @@ pub struct Painter {
 
 impl Painter {
     /// Paints the stage of this side.
-    #[must_use]
     pub fn new(side: Side) -> Self {
         Self {
             side,

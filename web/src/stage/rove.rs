@@ -39,7 +39,6 @@ impl Way {
 }
 
 /// The member of a group that the tab key leads to: the one that had the focus last, else the selected one, else `first`.
-#[must_use]
 pub fn stop(ui: &Ui, mut members: impl Iterator<Item = Subject>, first: Option<Subject>) -> Option<Subject> {
     let (mut chosen, mut any) = (None, None);
     for member in &mut members {
@@ -55,7 +54,6 @@ pub fn stop(ui: &Ui, mut members: impl Iterator<Item = Subject>, first: Option<S
 }
 
 /// How the attribute spells it.
-#[must_use]
 pub fn tabindex(is_stop: bool) -> &'static str {
     if is_stop { "0" } else { "-1" }
 }

@@ -54,7 +54,6 @@ pub struct Situation<'a> {
 
 impl<'a> Situation<'a> {
     /// What the page shows.
-    #[must_use]
     pub fn of(frame: &'a Frame, ui: &Ui) -> Self {
         Self {
             frame,

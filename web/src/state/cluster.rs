@@ -30,13 +30,11 @@ impl PartialEq for Dump {
 
 impl Dump {
     /// The dump of a source.
-    #[must_use]
     pub fn new(source: Source) -> Self {
         Self(Rc::new(source))
     }
 
     /// The dump that a link or its fragment leads to; `None` for the link of a run.
-    #[must_use]
     pub fn of_link(link: &str) -> Option<Self> {
         match link.trim().rsplit('#').next()? {
             EXAMPLE => Some(Self::new(Source::Example)),
@@ -45,7 +43,6 @@ impl Dump {
     }
 
     /// What the address says of it. Browsers copy their history to other machines, so it says nothing of files.
-    #[must_use]
     pub fn fragment(&self) -> String {
         match &*self.0 {
             Source::Example => EXAMPLE.to_owned(),
@@ -55,7 +52,6 @@ impl Dump {
     }
 
     /// Its file, when it has one and no more: that can be run as a scenario, too.
-    #[must_use]
     pub fn only_file(&self) -> Option<&File> {
         match &*self.0 {
             Source::Files(files) if files.len() == 1 => files.first(),

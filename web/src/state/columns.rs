@@ -16,7 +16,6 @@ pub struct Mapping {
 
 impl Mapping {
     /// That of a table as it came.
-    #[must_use]
     pub fn new(origin: Origin, chooser: Chooser) -> Self {
         Self { origin, chooser, is_answered: false }
     }

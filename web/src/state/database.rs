@@ -53,7 +53,6 @@ impl fmt::Debug for Opened {
 
 impl Refusal {
     /// In words, for the file of this name.
-    #[must_use]
     pub fn told(self, lang: Lang, name: &str) -> String {
         match self {
             Self::Unread(Unread::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),

@@ -45,7 +45,6 @@ pub(crate) enum Mark {
 
 impl Task {
     /// An exercise, nothing done yet.
-    #[must_use]
     pub fn new(assignment: Assignment) -> Self {
         Self { assignment: Rc::new(assignment), inputs: Vec::new(), outcome: None, code: None, is_seen: false }
     }
@@ -59,7 +58,6 @@ impl Task {
     }
 
     /// The exercise that takes place in this scenario: the present one, that of the address, or a built-in one.
-    #[must_use]
     pub fn of_scenario(scenario: &Scenario, present: Option<&Self>) -> Option<Self> {
         let fits = |task: &Self| task.scenario() == scenario || task.is_attempted_in(scenario);
         let asked = || Self::parse(&crate::address::exercise()?).ok().filter(fits);
@@ -74,25 +72,21 @@ impl Task {
     }
 
     /// Where the browser keeps the student's source.
-    #[must_use]
     pub fn draft_key(&self) -> String {
         format!("script-{}", self.assignment.name())
     }
 
     /// What runs in it, in a few words.
-    #[must_use]
     pub fn title(&self, lang: Lang) -> Option<&str> {
         Some(self.assignment.file().title.say(lang.tag())).filter(|title| !title.is_empty())
     }
 
     /// Its scenario.
-    #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.assignment.exercise().scenario
     }
 
     /// True when this is what it was graded for.
-    #[must_use]
     pub fn knows(&self, inputs: &[Step]) -> bool {
         self.inputs == inputs
     }
@@ -108,7 +102,6 @@ impl Task {
     }
 
     /// The same as solved, when the run has just shown the last goal.
-    #[must_use]
     pub fn seen(&self, now: Time, over: bool) -> Option<Self> {
         let is_due = self.code.is_some() && !self.is_seen;
         let is_seen = is_due && self.goals(now, over).iter().all(|mark| matches!(mark, Mark::Reached(_)));
@@ -116,7 +109,6 @@ impl Task {
     }
 
     /// The completion code, when the run has shown that it is solved.
-    #[must_use]
     pub fn code(&self) -> Option<&str> {
         self.code.as_deref().filter(|_| self.is_seen)
     }

@@ -47,20 +47,17 @@ pub enum JobsRequest {
 
 impl Jobs {
     /// The table of a plan.
-    #[must_use]
     pub fn of(plan: &Plan) -> Self {
         let quantum = table::number(plan.rules.quantum.0);
         Self { rows: table::rows(plan), quantum, discipline: plan.discipline, rules: plan.rules }
     }
 
     /// The jobs of a scenario that such a table made.
-    #[must_use]
     pub fn of_scenario(scenario: &Scenario, rules: &str) -> Option<Self> {
         Plan::of(scenario, table::rules_of(rules)).map(|plan| Self::of(&plan))
     }
 
     /// Five jobs that every discipline treats differently.
-    #[must_use]
     pub fn example() -> Self {
         let rows = ["P1 0 8 3", "P2 1 4 1", "P3 2 9 4", "P4 3 5 2", "P5 4 2 5"];
         let rules = Rules { quantum: Duration::from_secs(3), ..Rules::default() };
@@ -69,7 +66,6 @@ impl Jobs {
     }
 
     /// The jobs that can run, and the place of each one's row.
-    #[must_use]
     pub fn plan(&self) -> (Plan, Vec<usize>) {
         let (places, jobs) = table::read(&self.rows).jobs.into_iter().unzip();
         (Plan { jobs, discipline: self.discipline, rules: self.rules }, places)

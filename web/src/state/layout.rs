@@ -37,7 +37,6 @@ impl Default for Layout {
 
 impl Layout {
     /// As it was left the last time.
-    #[must_use]
     pub fn remembered() -> Self {
         let number = |key: &str| browser::stored(key).and_then(|text| text.parse().ok());
         let pinned = browser::stored("pinned").and_then(|key| Tab::of_key(&key));
@@ -72,13 +71,11 @@ impl Layout {
     }
 
     /// The panel that stands beside `chosen`, where there is room for it.
-    #[must_use]
     pub fn beside(&self, chosen: Tab) -> Option<Tab> {
         self.pinned.filter(|pinned| self.wide && *pinned != chosen)
     }
 
     /// What the style sheet reads.
-    #[must_use]
     pub fn style(&self) -> String {
         let height = self.height.map_or_else(String::new, |height| format!("--panels:{height}px;"));
         format!("{height}--split:{}%", numbers::short(f64::from(self.split) / 10.0, 1))

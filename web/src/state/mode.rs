@@ -31,7 +31,6 @@ pub enum Mode<'a> {
 
 impl<'a> Mode<'a> {
     /// The mode that is shown.
-    #[must_use]
     pub fn of(frame: &'a Frame, ui: &'a Ui) -> Self {
         (ui.cluster.as_ref().map(Self::Cluster))
             .or(ui.jobs.as_ref().map(Self::Jobs))
@@ -42,7 +41,6 @@ impl<'a> Mode<'a> {
     }
 
     /// False where the run is hidden, and the transport with it.
-    #[must_use]
     pub fn has_transport(self) -> bool {
         !matches!(self, Self::Cluster(_) | Self::Jobs(_))
     }

@@ -42,7 +42,6 @@ pub enum Offer {
 
 impl Offer {
     /// The sentence.
-    #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         match self {
             Self::Continue(entry) => lang.fill(Text::ContinueOffer, &[&entry.titled(lang), &stamp(entry.at)]),

@@ -14,13 +14,11 @@ pub struct Present {
 
 impl Present {
     /// The theme of the room.
-    #[must_use]
     pub fn theme(self) -> Theme {
         if self.dark { Theme::Dark } else { Theme::Projector }
     }
 
     /// How links spell it.
-    #[must_use]
     pub fn word(self) -> &'static str {
         if self.dark { "dark" } else { "bright" }
     }

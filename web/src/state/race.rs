@@ -20,7 +20,6 @@ pub struct Race {
 
 impl Race {
     /// A race of these lanes, nothing swept yet.
-    #[must_use]
     pub fn of(choices: Vec<Choice>) -> Self {
         Self { choices, tab: RaceTab::Lanes, plan: Plan::default(), sweep: Sweep::Idle }
     }
@@ -41,7 +40,6 @@ impl RaceTab {
     pub const ALL: [Self; 2] = [Self::Lanes, Self::Sweep];
 
     /// Its key, for ids and tests.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Lanes => "lanes",
@@ -50,7 +48,6 @@ impl RaceTab {
     }
 
     /// What the strip calls it.
-    #[must_use]
     pub fn label(self) -> Text {
         match self {
             Self::Lanes => Text::RaceLanes,

@@ -80,7 +80,6 @@ pub struct Left {
 
 impl Left {
     /// True when a page that was opened at `address` shows all that the tab knew.
-    #[must_use]
     pub fn is_all_at(&self, address: &str) -> bool {
         self.whole && !address.is_empty() && self.address == address
     }
@@ -88,7 +87,6 @@ impl Left {
 
 impl Entry {
     /// What is known of this run.
-    #[must_use]
     pub fn of(link: &Link, id: String, name: &str, now_ms: u64) -> Self {
         let known = link.tree.branches.iter().map(|branch| branch.known_until);
         Self {
@@ -106,7 +104,6 @@ impl Entry {
     }
 
     /// Reads one back from the browser's storage; `None` when it is none.
-    #[must_use]
     pub fn read(text: &str) -> Option<Self> {
         let entry = serde_json::from_str::<Self>(text).ok()?;
         let good = (1..=ID_MAX).contains(&entry.id.len()) && entry.branches > 0;
@@ -114,13 +111,11 @@ impl Entry {
     }
 
     /// How the browser's storage spells it.
-    #[must_use]
     pub fn written(&self) -> String {
         serde_json::to_string(self).expect("an entry has text keys and whole numbers")
     }
 
     /// The title of its scenario in a language.
-    #[must_use]
     pub fn titled(&self, lang: Lang) -> String {
         let known = self.builtin.as_deref().and_then(|key| scenario_title(lang, key));
         match known.unwrap_or(&self.title) {
@@ -130,7 +125,6 @@ impl Entry {
     }
 
     /// What it is, in a line: moment, length, what was done.
-    #[must_use]
     pub fn told(&self, lang: Lang) -> Vec<String> {
         let mut parts = vec![lang.fill(Text::SavedAt, &[&stamp(self.at)])];
         if self.length > self.at {
@@ -148,13 +142,11 @@ impl Entry {
 }
 
 /// A new key: the moment, so that keys are in the order in which they were made, and a number from 0 to 1 by chance.
-#[must_use]
 pub fn fresh_id(now_ms: u64, chance: f64) -> String {
     format!("{now_ms:013}-{:08x}", (chance * f64::from(u32::MAX)) as u32)
 }
 
 /// A name for a new run: `wanted`, with a number behind it where it is taken.
-#[must_use]
 pub fn free_name(wanted: &str, taken: &[Entry]) -> String {
     let wanted = clipped(wanted.trim(), NAME_MAX - 6);
     let free = |name: &String| !taken.iter().any(|entry| entry.left.is_none() && entry.name == *name);
@@ -169,7 +161,6 @@ pub fn free_name(wanted: &str, taken: &[Entry]) -> String {
 
 /// True when there is something in a run that is not to be had elsewhere: something was done in it, or its scenario is
 /// a person's own, or it races lanes.
-#[must_use]
 pub fn is_worth_keeping(link: &Link) -> bool {
     let lone = link.tree.branches.len() == 1 && link.tree == Tree::lone(Vec::new());
     !lone || !link.lanes.is_empty() || builtin::key_of(&link.scenario).is_none()
@@ -188,7 +179,6 @@ pub enum Found {
 
 /// What a page that was opened at `address` finds among the kept runs, and the keys of states that are too old or too many.
 /// `alive` are the numbers of tabs that are still there.
-#[must_use]
 pub fn left_behind(entries: &[Entry], alive: &BTreeSet<String>, address: &str, now_ms: u64) -> (Found, Vec<String>) {
     let mut gone: Vec<(&Entry, &Left)> = entries
         .iter()

@@ -24,25 +24,21 @@ pub struct Scene {
 
 impl Scene {
     /// The words of `text` in the page's language.
-    #[must_use]
     pub fn say(&self, text: Text) -> &'static str {
         self.ui.lang.say(text)
     }
 
     /// The words of `text` with values in their places.
-    #[must_use]
     pub fn fill(&self, text: Text, values: &[&str]) -> String {
         self.ui.lang.fill(text, values)
     }
 
     /// The words of the protocol that runs.
-    #[must_use]
     pub fn words(&self) -> Vocabulary {
         Vocabulary::of(&self.frame.view, self.ui.lang)
     }
 
     /// A callback that sends `command`, whatever the event.
-    #[must_use]
     pub fn on<E>(&self, command: Command) -> Callback<E> {
         self.emit.reform(move |_| command.clone())
     }

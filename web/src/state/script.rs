@@ -34,7 +34,6 @@ pub enum Status {
 
 impl Writing {
     /// The editor of a run that has a script, or of an exercise that asks for one.
-    #[must_use]
     pub fn of(scenario: &Scenario, task: Option<&Task>) -> Option<Self> {
         match task {
             Some(task) => Self::of_task(scenario, task),
@@ -43,7 +42,6 @@ impl Writing {
     }
 
     /// The editor with the scenario's script for a role, or with the role's first example.
-    #[must_use]
     pub fn of_role(scenario: &Scenario, role: Role) -> Self {
         match scenario.policies.script(role) {
             Some(script) => Self { role, source: script.source().into(), status: Status::Running },
@@ -52,7 +50,6 @@ impl Writing {
     }
 
     /// The editor with a source that is not in force yet.
-    #[must_use]
     pub fn untried(role: Role, source: &str) -> Self {
         Self { role, source: source.into(), status: Status::Untried }
     }

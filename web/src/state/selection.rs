@@ -21,13 +21,11 @@ pub struct Selection {
 
 impl Selection {
     /// True when a mark about these things is selected.
-    #[must_use]
     pub fn touches(&self, words: &str) -> bool {
         self.words().any(|word| words.split(' ').any(|other| other == word))
     }
 
     /// The style of everything that is about what is selected.
-    #[must_use]
     pub fn style(&self) -> String {
         const OUTLINED: [&str; 7] = [".chip", ".first", ".run", ".crate", ".pod", ".cell", ".reign"];
         const WASHED: [&str; 6] = [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
@@ -55,7 +53,6 @@ impl Selection {
 }
 
 /// The word for a subject, for a `data-about` attribute; the whole system has none.
-#[must_use]
 pub fn about(subject: Subject) -> Option<String> {
     word(subject)
 }
@@ -74,7 +71,6 @@ fn word(subject: Subject) -> Option<String> {
 }
 
 /// The subject of a word.
-#[must_use]
 pub fn subject_of(word: &str) -> Option<Subject> {
     let Some((kind, number)) = word.split_once('-') else {
         return match word {
@@ -95,7 +91,6 @@ pub fn subject_of(word: &str) -> Option<Subject> {
 }
 
 /// Everything that an event is about.
-#[must_use]
 pub fn about_event(event: &Event) -> String {
     let place = match event.site {
         Site::Client(_) => None,
@@ -117,7 +112,6 @@ pub fn about_event(event: &Event) -> String {
 }
 
 /// Everything that an entry of a log is about, most telling first.
-#[must_use]
 pub fn about_entry(entry: &EntryView) -> String {
     let subjects = [
         entry.task.map(Subject::Task),

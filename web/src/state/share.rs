@@ -15,13 +15,11 @@ use switchyard_picture::share::{Followed, Shown, encode, read};
 use switchyard_picture::text::{Lang, Text};
 
 /// The fragment that reproduces the run with its branches, its moment, its race and what is looked at.
-#[must_use]
 pub fn fragment_of(player: &Player, ui: &Ui) -> String {
     encode(link_of(&player.session().borrow(), ui), player)
 }
 
 /// What the fragment carries.
-#[must_use]
 pub fn link_of(session: &Session, ui: &Ui) -> Link {
     let mut link = Link::of(session);
     if let Some(race) = &ui.race {
@@ -54,14 +52,12 @@ pub struct Shared {
 
 impl Shared {
     /// The same in words.
-    #[must_use]
     pub fn banner(&self, lang: Lang) -> Option<Banner> {
         self.departed.as_ref().map(|departed| departure_banner(lang, departed))
     }
 }
 
 /// The banner for a run that did not come out as it was shared.
-#[must_use]
 pub fn departure_banner(lang: Lang, (departure, engine): &(Departure, String)) -> Banner {
     let equal = departure.equal.to_string();
     let until = departure.until.map_or_else(|| format!("#{equal}"), |until| until.to_string());
@@ -78,7 +74,6 @@ pub fn follow(fragment: &str) -> Result<Shared, String> {
 }
 
 /// The choices that a link or the address of a figure stands for; of everything else the defaults.
-#[must_use]
 pub fn showing(shown: Shown, player: &Player) -> Ui {
     let session = player.session().borrow();
     let word = |key: &str| shown.words.get(key).map(String::as_str);

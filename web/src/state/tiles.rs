@@ -32,7 +32,6 @@ impl PartialEq for Tiles {
 
 impl Tiles {
     /// None yet; `moved` is called whenever they stand elsewhere.
-    #[must_use]
     pub fn new(moved: Callback<()>) -> Self {
         Self { laid: Default::default(), moved }
     }
@@ -61,7 +60,6 @@ impl Tiles {
     }
 
     /// Where a worker's tile is when the map is in sight in this box: at its edge when the tile is not in sight.
-    #[must_use]
     pub fn centre(&self, side: Side, id: NodeId, frame: Rect) -> Option<Point> {
         let laid = self.laid[usize::from(side == Side::There)].borrow();
         let [x, y] = laid.centres.get(id.index()).copied()??;

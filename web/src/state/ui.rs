@@ -35,7 +35,6 @@ pub enum Pane {
 
 impl Pane {
     /// How the `data-pane` attribute spells it.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Stage => "stage",
@@ -62,13 +61,11 @@ pub struct Banner {
 
 impl Banner {
     /// Something went wrong.
-    #[must_use]
     pub fn error(title: String, detail: String) -> Self {
         Self { title, detail, field: String::new(), calm: false, offers_columns: false }
     }
 
     /// Something was done, and there is more to say about it than a note can hold.
-    #[must_use]
     pub fn notice(title: String, detail: String) -> Self {
         Self { title, detail, field: String::new(), calm: true, offers_columns: false }
     }
@@ -175,52 +172,44 @@ pub struct Ui {
 
 impl Ui {
     /// What is selected.
-    #[must_use]
     pub fn selection(&self) -> Selection {
         Selection { subject: self.subject, event: self.event }
     }
 
     /// Whether panels and inspector are shown: when they were asked for, and where what was shared needs them. The
     /// script editor takes their room.
-    #[must_use]
     pub fn closer(&self) -> bool {
         let is_asked = self.layout.closer || self.task.is_some() || self.event.is_some() || self.pane == Pane::Panel;
         is_asked && self.writing.is_none()
     }
 
     /// Whether the stage has the page for itself.
-    #[must_use]
     pub fn calm(&self) -> bool {
         self.embed.is_none() && !self.closer() && self.present.is_none()
     }
 
     /// True when protocols side by side stand in the place of the stage.
-    #[must_use]
     pub fn shows_protocols(&self, frame: &Frame) -> bool {
         !frame.protocols.is_empty() && frame.beside.is_none() && self.embed.is_none_or(|embed| embed.stage)
     }
 
     /// True when the stage can show a picture. Exercises and figures with `views=stage` are written for the whole cluster.
-    #[must_use]
     pub fn has_picture(&self, frame: &Frame) -> bool {
         frame.subject != switchyard::subject::Subject::Cluster
             && (self.writing.is_some() || self.embed.map_or(self.task.is_none(), |embed| embed.subject))
     }
 
     /// True when it does.
-    #[must_use]
     pub fn shows_picture(&self, frame: &Frame) -> bool {
         self.has_picture(frame) && self.picture.unwrap_or(self.embed.is_some() || !self.layout.cluster_first)
     }
 
     /// The theme that is shown: the room's while the run is presented.
-    #[must_use]
     pub fn dress(&self) -> Theme {
         self.present.map_or(self.theme, Present::theme)
     }
 
     /// Whether time slows down by itself around elections; figures in other pages keep to their clock.
-    #[must_use]
     pub fn eased(&self) -> bool {
         self.layout.eased && self.embed.is_none()
     }

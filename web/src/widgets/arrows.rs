@@ -19,7 +19,6 @@ pub enum Way {
 
 impl Way {
     /// The way of a key; none for other keys.
-    #[must_use]
     pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Left,

@@ -25,7 +25,6 @@ pub struct Ink {
 
 impl Ink {
     /// Reads the style sheet.
-    #[must_use]
     pub fn read() -> Self {
         let style =
             browser::window().zip(browser::root()).and_then(|(window, root)| window.get_computed_style(&root).ok()?);
@@ -47,13 +46,11 @@ impl Ink {
     }
 
     /// The colour of a class of tasks.
-    #[must_use]
     pub fn class(&self, class: u16) -> &str {
         self.classes.get(usize::from(class % 8)).map_or("", String::as_str)
     }
 
     /// The colour of a term.
-    #[must_use]
     pub fn term(&self, term: u64) -> &str {
         self.terms.get((term % 6) as usize).map_or("", String::as_str)
     }

@@ -23,7 +23,6 @@ pub struct NodeTerm {
 
 impl NodeTerm {
     /// True when the node is like that.
-    #[must_use]
     pub fn matches(&self, node: &Node) -> bool {
         let fields = || Labels::from([(NAME.to_owned(), node.name.clone())]);
         (!self.labels.is_empty() || !self.fields.is_empty())

@@ -64,7 +64,6 @@ impl BrokenLinear {
     }
 
     /// The height of the curve at `x`, between points cut off towards the one before.
-    #[must_use]
     pub fn at(&self, x: i64) -> i64 {
         let after = self.points.iter().position(|point| x <= point.0);
         match after {

@@ -126,25 +126,21 @@ impl Cluster {
     }
 
     /// A node, when it is there.
-    #[must_use]
     pub fn node(&self, node: NodeId) -> Option<&Node> {
         self.nodes.get(node.index())?.as_deref()
     }
 
     /// The node of this name.
-    #[must_use]
     pub fn node_named(&self, name: &str) -> Option<NodeId> {
         self.by_name.get(name).copied()
     }
 
     /// What pods of a template have in common.
-    #[must_use]
     pub fn pod_template(&self, template: TemplateId) -> &PodTemplate {
         &self.template(template).pod
     }
 
     /// A bound pod, when it is there.
-    #[must_use]
     pub fn pod(&self, pod: PodId) -> Option<&Bound> {
         self.pods.get(pod.0 as usize)?.as_ref()
     }
@@ -155,13 +151,11 @@ impl Cluster {
     }
 
     /// The pods on a node, in the order in which they came.
-    #[must_use]
     pub fn pods_on(&self, node: NodeId) -> &[PodId] {
         self.on.get(node.index()).map_or(&[], Vec::as_slice)
     }
 
     /// How much of a resource is taken on a node.
-    #[must_use]
     pub fn requested(&self, node: NodeId, resource: &str) -> i64 {
         let id = self.resources.iter().position(|known| known == resource);
         id.map_or(0, |id| self.share(id, node).requested)

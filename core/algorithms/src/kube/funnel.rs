@@ -21,7 +21,6 @@ pub enum Status {
 
 impl Status {
     /// The word for it in upstream's tests.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Fits => "fits",
@@ -223,7 +222,6 @@ pub struct NodeVerdict {
 
 impl NodeVerdict {
     /// Its score, when it was scored.
-    #[must_use]
     pub fn total(&self) -> Option<i64> {
         match &self.outcome {
             Outcome::Scored { total, .. } => Some(*total),
@@ -232,7 +230,6 @@ impl NodeVerdict {
     }
 
     /// Whether it takes the pod; what the first filter that rules it out says.
-    #[must_use]
     pub fn status(&self) -> Status {
         match &self.outcome {
             Outcome::Rejected(rejections) => status(rejections),
@@ -269,7 +266,6 @@ pub struct Funnel {
 impl Funnel {
     /// In a line what keeps the pod waiting, as upstream puts it: `0/3 nodes are available: 2 NodeResourcesFit,
     /// 1 TaintToleration`. `None` when it was placed.
-    #[must_use]
     pub fn pending(&self) -> Option<String> {
         if self.winner.is_some() {
             return None;

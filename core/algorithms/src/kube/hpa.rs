@@ -18,7 +18,6 @@ use switchyard_base::clock::Time;
 impl Autoscaler {
     /// One that finds so many pods at time 0, with its least and most pods and its behaviours up and down. That number
     /// counts as a recommendation, so nothing shrinks within the first window.
-    #[must_use]
     pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
         let mut autoscaler = Self::new(replicas, replicas);
         (autoscaler.up, autoscaler.down) = (up, down);
@@ -109,7 +108,6 @@ pub fn by_pod_value(current: u32, target: u64, values: &[Usage], tolerance: Tole
 }
 
 /// Pods for a target of one value for all: of an object, or from outside. `ready` pods are there for it.
-#[must_use]
 pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / target as f64;
     match current {
@@ -120,7 +118,6 @@ pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: To
 }
 
 /// Pods for a target of one value's share for each pod.
-#[must_use]
 pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
     let ratio = value as f64 / (target as f64 * f64::from(current));
     // Without pods the ratio is infinite, or none at all.

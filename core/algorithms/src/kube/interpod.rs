@@ -46,7 +46,6 @@ impl PodTerm {
 
     /// Whether pods of `other` are those that this term of `own` means.
     #[doc(hidden)]
-    #[must_use]
     pub fn covers(&self, cluster: &Cluster, own: &PodTemplate, other: &PodTemplate) -> bool {
         let own_only = self.namespaces.is_empty() && self.namespace_selector.is_none();
         let by_labels = |selector: &Selector| match cluster.namespace(&other.namespace) {

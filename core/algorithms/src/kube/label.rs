@@ -134,13 +134,11 @@ impl Selector {
     }
 
     /// True when these labels meet every requirement.
-    #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
         self.0.iter().all(|requirement| requirement.matches(labels))
     }
 
     /// True when it has no requirement.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

@@ -30,7 +30,6 @@ pub struct Node {
 
 impl Node {
     /// Whether pods belong here by its name, labels and taints, whatever room there is: what a daemon goes by.
-    #[must_use]
     pub fn suits(&self, pod: &PodTemplate) -> bool {
         affinity::admits(pod, self) && taint::untolerated(pod, self).is_none()
     }

@@ -41,7 +41,6 @@ pub struct Preemption {
 impl Scheduler {
     /// Whom to put out so that a pod can be placed, and where. `None` when that helps nowhere, or when these pods never
     /// put out others.
-    #[must_use]
     pub fn preempt(&self, template: TemplateId, budgets: &[Budget]) -> Option<Preemption> {
         let cluster = self.cluster();
         let attempt = Attempt::new(cluster, template);

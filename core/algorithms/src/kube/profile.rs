@@ -93,7 +93,6 @@ pub enum Sampling {
 
 impl Sampling {
     /// How many of `nodes` have to be able to take a pod before no more are looked at.
-    #[must_use]
     pub fn enough(self, nodes: usize) -> usize {
         const NODES_MIN: usize = 100;
         match self {
@@ -173,7 +172,6 @@ impl Default for Profile {
 
 impl Profile {
     /// What one plugin counts for.
-    #[must_use]
     pub fn weight(&self, plugin: Plugin) -> i64 {
         self.weights.iter().filter(|(known, _)| *known == plugin).map(|(_, weight)| *weight).sum()
     }

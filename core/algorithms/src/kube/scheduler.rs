@@ -86,13 +86,11 @@ impl Scheduler {
     }
 
     /// What there is.
-    #[must_use]
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
     /// How it is set up.
-    #[must_use]
     pub fn profile(&self) -> &Profile {
         &self.profile
     }
@@ -139,7 +137,6 @@ impl Scheduler {
     }
 
     /// How many of the last decisions can be explained.
-    #[must_use]
     pub fn remembered(&self) -> usize {
         self.history.len()
     }
@@ -148,7 +145,6 @@ impl Scheduler {
     ///
     /// Everything is worked out again on the cluster as it was then, so this takes as long as a look at every node,
     /// and a copy of the cluster.
-    #[must_use]
     pub fn funnel(&self, ago: usize) -> Option<Funnel> {
         let (then, cluster) = self.history.recall(&self.cluster, ago)?;
         let Decision { node: winner, score } = then.decision;
@@ -159,14 +155,12 @@ impl Scheduler {
     }
 
     /// What would become of every node if a pod was to be placed now.
-    #[must_use]
     pub fn verdicts(&self, template: TemplateId) -> Vec<NodeVerdict> {
         verdicts(&self.cluster, &self.profile, template, self.start)
     }
 
     /// What one plugin gives these nodes, whether or not they take the pod; `None` when it has nothing to say, which
     /// counts 0 for all.
-    #[must_use]
     pub fn scores(&self, template: TemplateId, plugin: Plugin, nodes: &[NodeId]) -> Option<Vec<PluginScore>> {
         let scorer =
             Scorer { cluster: &self.cluster, template: self.cluster.template(template), profile: &self.profile };
@@ -184,7 +178,6 @@ impl Scheduler {
     /// # Panics
     ///
     /// When the node is not there.
-    #[must_use]
     pub fn rejections(&self, template: TemplateId, node: NodeId) -> Vec<Rejection> {
         Attempt::new(&self.cluster, template).rejections(node)
     }

@@ -73,7 +73,6 @@ pub struct Toleration {
 
 impl Toleration {
     /// True when this tolerates that taint.
-    #[must_use]
     pub fn tolerates(&self, taint: &Taint) -> bool {
         if self.effect.is_some_and(|effect| effect != taint.effect) || !(self.key.is_empty() || self.key == taint.key) {
             return false;

@@ -17,7 +17,6 @@
 /// # Panics
 ///
 /// When there are more rows than columns.
-#[must_use]
 pub fn assign(cost: &[Vec<i64>]) -> (Vec<usize>, i64) {
     let columns = cost.first().map_or(0, Vec::len);
     assert!(cost.len() <= columns || cost.is_empty(), "every row needs a column of its own");

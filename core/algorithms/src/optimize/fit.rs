@@ -46,7 +46,6 @@ pub struct Shares {
 
 impl Shares {
     /// The scale for bins of these capacities: all resources of all bins.
-    #[must_use]
     pub fn new(capacities: impl IntoIterator<Item = u64>) -> Self {
         let multiple = capacities.into_iter().filter(|&capacity| capacity > 0).try_fold(1, |multiple, capacity| {
             let capacity = u128::from(capacity);
@@ -57,26 +56,22 @@ impl Shares {
     }
 
     /// `amount / capacity`; a resource that there is none of has no share.
-    #[must_use]
     pub fn of(&self, amount: u64, capacity: u64) -> u128 {
         if capacity == 0 { 0 } else { u128::from(amount) * self.unit / u128::from(capacity) }
     }
 
     /// The sum of the shares of several resources.
-    #[must_use]
     pub fn sum(&self, amounts: &[u64], capacity: &[u64]) -> u128 {
         amounts.iter().zip(capacity).map(|(&amount, &capacity)| self.of(amount, capacity)).sum()
     }
 
     /// The largest of the shares.
-    #[must_use]
     pub fn dominant(&self, amounts: &[u64], capacity: &[u64]) -> u128 {
         let shares = amounts.iter().zip(capacity).map(|(&amount, &capacity)| self.of(amount, capacity));
         shares.max().unwrap_or(0)
     }
 
     /// The scalar product of two vectors of shares, each share rounded down to a multiple of 2⁻³⁰.
-    #[must_use]
     pub fn dot(&self, a: &[u64], b: &[u64], capacity: &[u64]) -> u128 {
         let coarse = |amount: u64, capacity: u64| match capacity {
             0 => 0,
@@ -98,13 +93,11 @@ pub struct Bin {
 
 impl Bin {
     /// Nothing is in it.
-    #[must_use]
     pub fn empty(capacity: &[u64]) -> Self {
         Self { capacity: capacity.to_vec(), free: capacity.to_vec() }
     }
 
     /// Whether there is room for an item.
-    #[must_use]
     pub fn fits(&self, item: &[u64]) -> bool {
         item.iter().zip(&self.free).all(|(demand, free)| demand <= free)
     }
@@ -118,7 +111,6 @@ impl Bin {
 }
 
 /// The open bin that gets the item; `None` when it has room in none that the rule looks at.
-#[must_use]
 pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<usize> {
     let fitting = bins.iter().enumerate().filter(|(_, bin)| bin.fits(item));
     let room = |bin: &Bin| shares.sum(&bin.free, &bin.capacity);
@@ -138,7 +130,6 @@ pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<u
 }
 
 /// The items in the order in which a rule takes them.
-#[must_use]
 pub fn ordered(order: Order, items: &[Vec<u64>], capacity: &[u64], shares: &Shares) -> Vec<usize> {
     let mut places: Vec<usize> = (0..items.len()).collect();
     let by = |size: &dyn Fn(&[u64]) -> u128, places: &mut Vec<usize>| {
@@ -186,7 +177,6 @@ pub fn pack(items: &[Vec<u64>], capacity: &[u64], fit: Fit, order: Order) -> Res
 }
 
 /// How many bins a packing uses.
-#[must_use]
 pub fn bins(places: &[usize]) -> usize {
     places.iter().max().map_or(0, |last| last + 1)
 }

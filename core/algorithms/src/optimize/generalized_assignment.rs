@@ -31,7 +31,6 @@ const KNAPSACK: Budget = Budget(10_000_000);
 /// assert_eq!(search(&cost, &load, &[4, 2], Budget::SECONDS).optimum().unwrap().value, 7);
 /// assert_eq!(search(&cost, &load, &[2, 2], Budget::SECONDS).best, None);
 /// ```
-#[must_use]
 pub fn search(cost: &[Vec<i64>], load: &[Vec<u64>], capacity: &[u64], budget: Budget) -> Search<Vec<usize>> {
     let jobs = cost.first().map_or(0, Vec::len);
     let mut tree = Tree { cost, load, best: None, meter: Meter::new(budget), cut: false };

@@ -47,7 +47,6 @@ pub struct Schedule {
 
 impl Schedule {
     /// When the last task is done.
-    #[must_use]
     pub fn makespan(&self) -> u64 {
         self.slots.iter().map(|slot| slot.finish).max().unwrap_or(0)
     }
@@ -82,7 +81,6 @@ impl Dag {
     }
 
     /// The upward rank of each task.
-    #[must_use]
     pub fn upward_ranks(&self) -> Vec<f64> {
         let mut ranks = vec![0.0; self.time.len()];
         for &task in self.order.iter().rev() {
@@ -93,14 +91,12 @@ impl Dag {
     }
 
     /// HEFT: the task with the largest upward rank first.
-    #[must_use]
     pub fn heft(&self) -> Schedule {
         let ranks = self.upward_ranks();
         self.schedule(|a, b| ranks[a].total_cmp(&ranks[b]), |_| None)
     }
 
     /// CPOP: the task with the longest way through it first, the critical path on one processor.
-    #[must_use]
     pub fn cpop(&self) -> Schedule {
         let through = self.ways_through();
         let path = self.critical_path(&through);

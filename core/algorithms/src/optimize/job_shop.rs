@@ -88,7 +88,6 @@ impl Shop {
 /// let found = solve(2, &[job([(0, 3), (1, 2)]), job([(1, 2), (0, 4)]), job([(0, 1), (1, 5)])], Budget::SECONDS);
 /// assert_eq!(found.optimum().unwrap().value, 9);
 /// ```
-#[must_use]
 pub fn solve(machines: usize, jobs: &[Vec<Operation>], budget: Budget) -> Search<Vec<Vec<u64>>> {
     let shop = Shop::new(machines, jobs);
     let mut meter = Meter::new(budget);

@@ -23,7 +23,6 @@ const NODES_MAX: usize = 1 << 23;
 /// let best = found.optimum().unwrap();
 /// assert_eq!((best.value, &*best.answer), (51, &[false, true, true, true, false][..]));
 /// ```
-#[must_use]
 pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget) -> Search<Vec<bool>> {
     let mut taken = vec![false; weights.len()];
     let mut items = Vec::new();

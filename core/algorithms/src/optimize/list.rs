@@ -37,7 +37,6 @@ pub struct Mapping {
 
 impl Mapping {
     /// When the last machine is free again.
-    #[must_use]
     pub fn makespan(&self) -> u64 {
         self.ready.iter().copied().max().unwrap_or(0)
     }
@@ -75,7 +74,6 @@ impl Mapping {
 /// assert_eq!(map(Rule::MinMin, &time, &[0, 0]).machine, [0, 0, 1]);
 /// assert_eq!(map(Rule::Opportunistic, &time, &[0, 0]).makespan(), 10);
 /// ```
-#[must_use]
 pub fn map(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
     let tasks = time.len();
     let mut mapping = Mapping { machine: vec![0; tasks], finish: vec![0; tasks], ready: ready.to_vec() };

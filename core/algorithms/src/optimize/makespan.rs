@@ -18,7 +18,6 @@ use switchyard_base::order::Sort as _;
 /// let found = makespan::search(3, &[5, 5, 4, 4, 3, 3, 3], Budget::SECONDS);
 /// assert_eq!(found.optimum().unwrap().value, 9);
 /// ```
-#[must_use]
 pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<usize>> {
     let mut meter = Meter::new(budget);
     let mut longest_first: Vec<usize> = (0..lengths.len()).collect();

@@ -59,7 +59,6 @@ type Set = u128;
 /// assert_eq!(search(&nodes, &items, &[(0, 1)], Budget::SECONDS).optimum().unwrap().value, 55);
 /// assert_eq!(search(&nodes[..1], &items, &[], Budget::SECONDS).best, None);
 /// ```
-#[must_use]
 pub fn search(nodes: &[Node], items: &[Vec<u64>], apart: &[(usize, usize)], budget: Budget) -> Search<Vec<usize>> {
     let mut meter = Meter::new(budget);
     let resources = nodes.first().map_or(0, |node| node.capacity.len());

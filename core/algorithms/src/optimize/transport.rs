@@ -29,7 +29,6 @@ pub struct Transport {
 /// assert_eq!(found.amount, [[2, 1], [2, 0]]);
 /// assert_eq!(found.cost, 10);
 /// ```
-#[must_use]
 pub fn transport(supply: &[u64], room: &[u64], cost: &[Vec<Option<i64>>], budget: Budget) -> Option<Transport> {
     let mut network = Network {
         cost,

@@ -65,7 +65,6 @@ pub fn search(capacity: &[u64], items: &[Vec<u64>], budget: Budget) -> Result<Se
 }
 
 /// So many bins are needed at least. Every item fits a bin.
-#[must_use]
 pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
     let alone = |(resource, &capacity): (usize, &u64)| {
         let sizes: Vec<u64> = items.iter().map(|item| item[resource]).collect();

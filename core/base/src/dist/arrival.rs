@@ -217,7 +217,6 @@ impl Arrivals {
     }
 
     /// Tasks per second in the long run.
-    #[must_use]
     pub fn mean_rate(&self) -> f64 {
         match *self {
             Self::Poisson { rate } | Self::Diurnal { rate, .. } => rate,

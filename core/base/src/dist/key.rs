@@ -14,7 +14,6 @@ pub struct KeySampler {
 
 impl KeySampler {
     /// A sampler of checked `keys`.
-    #[must_use]
     pub fn new(keys: &Keys) -> Self {
         let mut sum = 0.0;
         let mut next = |rank: u32| {

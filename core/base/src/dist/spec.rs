@@ -105,7 +105,6 @@ pub enum Distribution {
 impl Arrivals {
     /// Its key in a scenario.
     #[doc(hidden)]
-    #[must_use]
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Poisson { .. } => "poisson",
@@ -120,7 +119,6 @@ impl Arrivals {
 impl Distribution {
     /// Its key in a scenario.
     #[doc(hidden)]
-    #[must_use]
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Fixed(_) => "fixed",

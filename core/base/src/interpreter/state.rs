@@ -49,25 +49,21 @@ pub enum Change {
 
 impl State {
     /// With the variables in the order of their declarations.
-    #[must_use]
     pub fn new(variables: Vec<Datum>) -> Self {
         Self { size: variables.iter().map(Datum::size).sum(), variables: variables.into(), version: 0 }
     }
 
     /// The values, in the order of their declarations.
-    #[must_use]
     pub fn variables(&self) -> &[Datum] {
         &self.variables
     }
 
     /// The entries of all variables, as [`Datum::size`] counts them.
-    #[must_use]
     pub fn size(&self) -> u64 {
         self.size
     }
 
     /// The variable or entry at a path.
-    #[must_use]
     pub fn get(&self, path: &[Key]) -> Option<&Datum> {
         let [Key::Index(variable), keys @ ..] = path else { return None };
         keys.iter().try_fold(self.variables.get(*variable)?, |parent, key| match (parent, key) {
@@ -115,7 +111,6 @@ fn entry_mut<'a>(parent: &'a mut Datum, key: &Key) -> Option<&'a mut Datum> {
 
 impl Key {
     /// What an entry with this key adds to [`Datum::size`], besides its value.
-    #[must_use]
     pub fn size(&self) -> u64 {
         match self {
             Self::Index(_) => 1,
@@ -126,7 +121,6 @@ impl Key {
 
 impl Datum {
     /// Its entries at all depths. Those of a map count twice, and 8 bytes of text as 1.
-    #[must_use]
     pub fn size(&self) -> u64 {
         match self {
             Self::List(list) => list.iter().map(|entry| 1 + entry.size()).sum(),

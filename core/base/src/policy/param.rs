@@ -78,7 +78,6 @@ pub enum Value {
 
 impl ParamKind {
     /// The default value.
-    #[must_use]
     pub fn default(&self) -> Value {
         match *self {
             Self::Duration { default, .. } => Value::Duration(default),
@@ -92,7 +91,6 @@ impl ParamKind {
     }
 
     /// The same as lists and tables show it; an empty list as `none`.
-    #[must_use]
     pub fn default_text(&self) -> String {
         fn listed(list: &[impl ToString]) -> String {
             match list {
@@ -112,7 +110,6 @@ impl ParamKind {
     }
 
     /// True when `value` is of this kind and within its bounds.
-    #[must_use]
     pub fn allows(&self, value: &Value) -> bool {
         match (self, value) {
             (Self::Duration { min, max, .. }, Value::Duration(v)) => (min..=max).contains(&v),
@@ -156,7 +153,6 @@ pub struct Values(pub Vec<Value>);
 
 impl Values {
     /// The length of time at `place`. Panics when the table entry says otherwise: entry and constructor stand together.
-    #[must_use]
     pub fn duration(&self, place: usize) -> Duration {
         match self.0[place] {
             Value::Duration(v) => v,
@@ -177,7 +173,6 @@ impl Values {
     }
 
     /// The whole number at `place`.
-    #[must_use]
     pub fn integer(&self, place: usize) -> i64 {
         match self.0[place] {
             Value::Integer(v) => v,
@@ -186,7 +181,6 @@ impl Values {
     }
 
     /// The number at `place`.
-    #[must_use]
     pub fn real(&self, place: usize) -> f64 {
         match self.0[place] {
             Value::Real(v) => v,
@@ -195,7 +189,6 @@ impl Values {
     }
 
     /// The yes or no at `place`.
-    #[must_use]
     pub fn flag(&self, place: usize) -> bool {
         match self.0[place] {
             Value::Flag(v) => v,
@@ -204,7 +197,6 @@ impl Values {
     }
 
     /// The position among the options at `place`.
-    #[must_use]
     pub fn choice(&self, place: usize) -> usize {
         match self.0[place] {
             Value::Choice(v) => v,
@@ -213,7 +205,6 @@ impl Values {
     }
 
     /// The lengths of time at `place`.
-    #[must_use]
     pub fn durations(&self, place: usize) -> &[Duration] {
         match &self.0[place] {
             Value::Durations(list) => list,
@@ -222,7 +213,6 @@ impl Values {
     }
 
     /// The whole numbers at `place`.
-    #[must_use]
     pub fn integers(&self, place: usize) -> &[i64] {
         match &self.0[place] {
             Value::Integers(list) => list,

@@ -17,19 +17,16 @@ pub trait Protocols: Family + Sized {
 
 impl<F: Protocols> Policy<F> {
     /// How it numbers periods.
-    #[must_use]
     pub fn numbering(&self) -> F::Numbering {
         F::numbering(self)
     }
 
     /// What its protocol supports; `None` with one control node.
-    #[must_use]
     pub fn abilities(&self) -> Option<F::Abilities> {
         F::abilities(self)
     }
 
     /// The key of the rule that is broken on purpose.
-    #[must_use]
     pub fn mistake(&self) -> Option<&'static str> {
         F::mistake(self)
     }

@@ -51,7 +51,6 @@ pub(crate) struct Written {
 
 impl Script {
     /// A script whose parameters have their defaults.
-    #[must_use]
     pub fn new(source: &str) -> Self {
         Self { source: source.into(), ..Self::default() }
     }
@@ -65,13 +64,11 @@ impl Script {
     }
 
     /// Its text.
-    #[must_use]
     pub fn source(&self) -> &str {
         &self.source
     }
 
     /// The values that were given to its parameters.
-    #[must_use]
     pub fn params(&self) -> &[(String, f64)] {
         &self.params
     }
@@ -84,13 +81,11 @@ impl Script {
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn class(&self, index: usize) -> &str {
         self.classes.get(index).map_or("", String::as_str)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn tenant(&self, index: usize) -> &str {
         self.tenants.get(index).map_or("", String::as_str)
     }

@@ -15,13 +15,11 @@ pub struct Stack<F: Family>(pub Vec<Policy<F>>);
 
 impl<F: Family> Stack<F> {
     /// True when no policy is in force.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Makes each, with its place in the family's table.
-    #[must_use]
     pub fn build(&self) -> Vec<(u8, Box<F::Object>)> {
         self.0.iter().map(|policy| (policy.index() as u8, policy.build())).collect()
     }

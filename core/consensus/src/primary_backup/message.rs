@@ -17,7 +17,6 @@ pub struct View {
 
 impl View {
     /// The primary and the backups.
-    #[must_use]
     pub fn members(&self) -> ReplicaSet {
         self.primary.map_or(self.backups, |primary| self.backups.with(primary))
     }

@@ -81,7 +81,6 @@ impl Default for Params {
 
 impl Params {
     /// How long the primary serves after it sent a ping: on the slowest clock that is over before `lease` on the fastest.
-    #[must_use]
     pub fn hold(&self) -> Duration {
         let drift = if self.mistake == Some(Mistake::SlowClock) { 0 } else { u128::from(self.drift_ppm) };
         Duration((u128::from(self.lease.0) * MILLION.saturating_sub(drift) / (MILLION + drift)) as u64)

@@ -145,7 +145,6 @@ pub enum Message<C, S> {
 
 impl<C, S> Message<C, S> {
     /// The term it carries.
-    #[must_use]
     pub const fn term(&self) -> Term {
         match *self {
             Self::RequestVote { term, .. }

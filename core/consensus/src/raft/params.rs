@@ -89,7 +89,6 @@ impl Default for Params {
 
 impl Params {
     /// What the paper's figure 2 has and nothing more.
-    #[must_use]
     pub fn paper() -> Self {
         Self {
             pre_vote: false,

@@ -37,7 +37,6 @@ pub struct Setting {
 
 impl<C: Value, S: Value> Raft<C, S> {
     /// A replica that has reached this setting, with `boot` for what is durable and `out` for the timers that run.
-    #[must_use]
     pub fn in_setting(boot: Boot<Self>, setting: Setting, out: &mut RaftOutbox<C, S>) -> Self {
         let mut raft = Self::start(boot, out);
         let Storage { log, .. } = &raft.storage;

@@ -86,13 +86,11 @@ impl<C: Clone, S: Clone> Storage<C, S> {
     }
 
     /// The members by the latest configuration, and where it stands; `initial` when none is stored.
-    #[must_use]
     pub fn membership(&self, initial: Membership) -> (Index, Membership) {
         self.log.membership().unwrap_or_else(|| self.membership_before_log(initial))
     }
 
     /// The same as of `index`, which is in the log or the snapshot's last.
-    #[must_use]
     pub fn membership_at(&self, index: Index, initial: Membership) -> (Index, Membership) {
         self.log.membership_at(index).unwrap_or_else(|| self.membership_before_log(initial))
     }

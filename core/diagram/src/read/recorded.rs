@@ -22,7 +22,6 @@ const TIME_MAX: i64 = 1 << 53;
 impl Recording {
     /// Its lanes, marks, spans, messages, violation and facts, as a file that [`read`](crate::read()) takes. Times must be
     /// microseconds.
-    #[must_use]
     pub fn to_json(&self) -> String {
         fn lines<T>(items: &[T], row: impl Fn(&T) -> Value) -> String {
             items.iter().map(|item| format!("\n{}", row(item))).collect::<Vec<_>>().join(",")

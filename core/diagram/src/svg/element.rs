@@ -58,7 +58,6 @@ pub fn number(value: f64) -> String {
 }
 
 /// A text as it may stand in an element or an attribute of SVG or HTML, on one line. Characters that XML forbids become U+FFFD.
-#[must_use]
 pub fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for character in text.chars() {

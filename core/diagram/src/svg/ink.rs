@@ -20,7 +20,6 @@ impl Dress {
     pub const ALL: [Self; 3] = [Self::Light, Self::Dark, Self::Print];
 
     /// Its name in classes and on the command line.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Light => "light",

@@ -139,13 +139,11 @@ impl Default for Etcd {
 
 impl Etcd {
     /// The revision of the last change.
-    #[must_use]
     pub fn revision(&self) -> Revision {
         self.revision
     }
 
     /// All keys.
-    #[must_use]
     pub fn keys(&self) -> &BTreeMap<String, Entry> {
         &self.keys
     }

@@ -17,7 +17,6 @@ pub struct Lock<Client> {
 
 impl<Client: PartialEq> Lock<Client> {
     /// A free lock whose leases last `ttl_ms`.
-    #[must_use]
     pub fn new(ttl_ms: u64) -> Self {
         Self { ttl_ms, lease: None, granted: 0 }
     }

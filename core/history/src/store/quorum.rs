@@ -38,19 +38,16 @@ pub struct Quorum {
 
 impl Quorum {
     /// `n` empty replicas.
-    #[must_use]
     pub fn new(n: usize, r: usize, w: usize) -> Self {
         Self { replicas: vec![None; n], r, w }
     }
 
     /// What each replica has.
-    #[must_use]
     pub fn replicas(&self) -> &[Option<Stamped>] {
         &self.replicas
     }
 
     /// True when R + W > N.
-    #[must_use]
     pub fn overlaps(&self) -> bool {
         self.r + self.w > self.replicas.len()
     }

@@ -12,7 +12,6 @@ pub struct Clock(pub BTreeMap<String, u64>);
 
 impl Clock {
     /// True when no entry is smaller than that of `other`.
-    #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         other.0.iter().all(|(node, count)| self.of(node) >= *count)
     }
@@ -60,13 +59,11 @@ pub struct Siblings {
 
 impl Siblings {
     /// A key that was never written.
-    #[must_use]
     pub fn new(rule: Rule) -> Self {
         Self { rule, writes: Clock::default(), versions: Vec::new() }
     }
 
     /// What a read returns.
-    #[must_use]
     pub fn versions(&self) -> &[Version] {
         &self.versions
     }

@@ -21,7 +21,6 @@ pub(super) struct Call<'h> {
 }
 
 /// For each operation of a client, in order, the index of its invocation and that of its outcome.
-#[must_use]
 pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
     let (mut operations, mut open) = (Vec::new(), BTreeMap::new());
     for (index, entry) in history.iter().enumerate().filter(|(_, entry)| entry.process != Process::Nemesis) {

@@ -22,7 +22,6 @@ pub enum Edn {
 
 impl Edn {
     /// The keyword `:name`.
-    #[must_use]
     pub fn keyword(name: &str) -> Self {
         Self::Keyword(name.to_owned())
     }
@@ -38,7 +37,6 @@ impl Edn {
     }
 
     /// The value of a map under the keyword `:name`.
-    #[must_use]
     pub fn get(&self, name: &str) -> Option<&Self> {
         let Self::Map(fields) = self else { return None };
         fields.iter().find(|(key, _)| matches!(key, Self::Keyword(key) if key == name)).map(|(_, value)| value)

@@ -77,7 +77,6 @@ pub enum Failure {
 
 impl Entry {
     /// A client's call to `node`.
-    #[must_use]
     pub fn invoke(time: u64, process: u64, node: &str, f: &'static str, value: Json) -> Self {
         let (process, node) = (Process::Client(process), node.to_owned());
         Self { time, process, node, kind: Kind::Invoke, f, value, error: None, is_final: false }
@@ -91,7 +90,6 @@ impl Entry {
     }
 
     /// A fault, such as `start-partition`.
-    #[must_use]
     pub fn nemesis(time: u64, f: &'static str, value: Json) -> Self {
         Self { process: Process::Nemesis, kind: Kind::Info, ..Self::invoke(time, 0, "", f, value) }
     }
@@ -99,7 +97,6 @@ impl Entry {
 
 impl Kind {
     /// Jepsen's keyword, without its colon.
-    #[must_use]
     pub fn name(self) -> &'static str {
         ["invoke", "ok", "fail", "info"][self as usize]
     }
@@ -107,13 +104,11 @@ impl Kind {
 
 impl Failure {
     /// True when the operation has not taken effect, and never will.
-    #[must_use]
     pub fn is_definite(&self) -> bool {
         self.known().is_some_and(|(.., is_definite)| is_definite)
     }
 
     /// Its name in a history, such as `key-does-not-exist`.
-    #[must_use]
     pub fn name(&self) -> &'static str {
         match self {
             Self::Timeout => "net-timeout",

@@ -8,7 +8,6 @@ use serde_json::Value as Json;
 const WIDTH_MAX: usize = 100;
 
 /// A map for each entry, on the line of its index plus 1.
-#[must_use]
 pub fn history_edn(history: &[Entry]) -> String {
     let line = |(index, entry): (usize, &Entry)| {
         let (time, kind, process, f) = (entry.time, entry.kind.name(), process(entry), Edn::keyword(entry.f));
@@ -28,7 +27,6 @@ pub fn history_edn(history: &[Entry]) -> String {
 }
 
 /// Process, type, function, value and error of each entry, between tabs.
-#[must_use]
 pub fn history_txt(history: &[Entry]) -> String {
     let line = |entry: &Entry| {
         let error = entry.error.as_ref().map(|failure| format!("\t{}", failure.to_edn())).unwrap_or_default();
@@ -38,14 +36,12 @@ pub fn history_txt(history: &[Entry]) -> String {
 }
 
 /// A result map, indented.
-#[must_use]
 pub fn results_edn(results: &Edn) -> String {
     indented(results, 0) + "\n"
 }
 
 impl Failure {
     /// The `:error` of its entry.
-    #[must_use]
     pub fn to_edn(&self) -> Edn {
         let name = Edn::keyword(self.name());
         match self {

@@ -93,7 +93,6 @@ pub(super) struct Part {
 
 impl Report {
     /// The first finding that explains the verdict under `rules`; none if the run is valid under them.
-    #[must_use]
     pub fn reason(&self, rules: Rules) -> Option<&Finding> {
         self.findings.iter().find(|finding| finding.rules <= rules)
     }

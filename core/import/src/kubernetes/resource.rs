@@ -15,7 +15,6 @@ pub fn is_bytes(resource: &str) -> bool {
 
 /// An amount as a manifest can say it: `1.6`, `183m`, `512Mi`, `3.5Gi`. Rounded towards zero, so that what is called free
 /// is free.
-#[must_use]
 pub fn amount(resource: &str, value: i64) -> String {
     let (unit, suffix, steps) = match value {
         _ if is_cpu(resource) && value != 0 && (value < 1_000 || value % 10 != 0) => (1, "m", 1),

@@ -29,7 +29,6 @@ pub struct Chooser {
 
 impl Chooser {
     /// `None` for a text without a header, and for a table whose columns are all read or are results.
-    #[must_use]
     pub fn of(text: &str) -> Option<Self> {
         let (head, map) = (sheet::head(text), ColumnMap::default());
         if let Ok(mut sheet) = Sheet::find(head, &map) {
@@ -48,7 +47,6 @@ impl Chooser {
     }
 
     /// The same for a file, which may be packed; `None` for one of another format.
-    #[must_use]
     pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
         let incoming = Incoming::new(bytes).ok().filter(|it| it.log(None, name) == Some(Format::Csv))?;
         Self::of(&encoding::decode(&incoming.bytes(0).ok()?)?)
@@ -77,19 +75,16 @@ impl Chooser {
     }
 
     /// True when the table cannot be read until the user chooses.
-    #[must_use]
     pub fn is_refused(&self) -> bool {
         self.is_refused
     }
 
     /// The headings, each with its cell of the first row.
-    #[must_use]
     pub fn headings(&self) -> &[(String, String)] {
         &self.headings
     }
 
     /// The index of a column's heading.
-    #[must_use]
     pub fn heading_of(&self, column: &str) -> Option<usize> {
         self.picks.get(column).copied()
     }
@@ -114,13 +109,11 @@ impl Chooser {
     }
 
     /// True when the choices say how long tasks run.
-    #[must_use]
     pub fn is_complete(&self) -> bool {
         self.picks.contains_key("length") || self.picks.contains_key("start") && self.picks.contains_key("end")
     }
 
     /// What to read the table with.
-    #[must_use]
     pub fn map(&self) -> &ColumnMap {
         &self.map
     }

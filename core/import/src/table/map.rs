@@ -35,7 +35,6 @@ impl ColumnMap {
     }
 
     /// True when every column goes by its known names.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.headings.is_empty()
     }

@@ -28,7 +28,6 @@ pub(super) enum Condition {
 
 impl Store {
     /// The conditions that make sense here, as sentences that [`Self::hunt`] takes; the default is the first.
-    #[must_use]
     pub fn conditions(&self) -> Vec<Text> {
         self.known_conditions().into_iter().map(|(_, words)| words).collect()
     }

@@ -13,7 +13,6 @@ const RELEASE_ANY: u32 = u32::MAX;
 
 impl Recipe {
     /// True with `mistake: release_any`: a client releases the lock without checking that it is still the holder.
-    #[must_use]
     pub fn releases_any(&self) -> bool {
         self.permits == RELEASE_ANY
     }

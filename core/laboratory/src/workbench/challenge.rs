@@ -45,7 +45,6 @@ impl Challenge {
     }
 
     /// 1 test, or 2.
-    #[must_use]
     pub fn tests(self) -> Vec<Test> {
         (self.tests)()
     }

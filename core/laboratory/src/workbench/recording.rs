@@ -18,7 +18,6 @@ const EVENTS_MAX: usize = 50_000;
 
 impl Run {
     /// All messages between servers, with the operations and the faults.
-    #[must_use]
     pub fn recording(&self, reason: Option<&Reason>) -> Recording {
         let messages = &self.journal.messages;
         let focus = reason.map_or(Time::ZERO, |reason| reason.loss.as_ref().map_or(reason.at, |loss| loss.at));
@@ -38,7 +37,6 @@ impl Run {
     }
 
     /// For a lost value, only its broadcast, the messages that spread it and the final reads; else the whole recording.
-    #[must_use]
     pub fn excerpt(&self, reason: Option<&Reason>) -> Recording {
         let Some(Loss { missing, carriers, .. }) = reason.and_then(|it| it.loss.as_ref()) else {
             return self.recording(reason);

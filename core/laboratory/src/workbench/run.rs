@@ -31,7 +31,6 @@ pub struct Run {
 
 impl Run {
     /// Where this run and another of the same script part; none if all their messages are the same.
-    #[must_use]
     pub fn parts_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);
         let sent = |id: usize| runs.map(|run| run.get(id).map(|sent| (sent.at, sent.from, sent.to, &sent.line)));
@@ -52,7 +51,6 @@ impl Run {
     }
 
     /// The nodes that have sent nothing since they were handed a client's request that timed out, with that request.
-    #[must_use]
     pub fn silent_nodes(&self) -> Vec<(usize, String)> {
         let messages = &self.journal.messages;
         let silent = |node| {

@@ -23,7 +23,6 @@ pub struct Script {
 
 impl Script {
     /// The script of a seed, for a test that has passed [`Test::check`].
-    #[must_use]
     pub fn draw(test: &Test, seed: u64) -> Self {
         Self { version: VERSION, seed, faults: nemesis::faults(test, seed), calls: generator::calls(test, seed) }
     }
@@ -59,7 +58,6 @@ impl Script {
     }
 
     /// JSON with a line for each fault and each call.
-    #[must_use]
     pub fn to_json(&self) -> String {
         fn lines(items: &[impl Serialize]) -> String {
             let line = |item| format!("\n  {}", serde_json::to_string(item).expect("a script has no map"));
@@ -70,13 +68,11 @@ impl Script {
     }
 
     /// Whether anything is to go wrong.
-    #[must_use]
     pub fn has_faults(&self) -> bool {
         !self.faults.is_empty()
     }
 
     /// Such as "1 fault and 2 operations".
-    #[must_use]
     pub fn size(&self) -> String {
         format!("{} and {}", count(self.faults.len(), "fault"), count(self.calls.len(), "operation"))
     }

@@ -98,7 +98,6 @@ impl Latency {
 
 impl Test {
     /// The test that Maelstrom runs without further options.
-    #[must_use]
     pub fn new(workload: Workload) -> Self {
         Self {
             workload,
@@ -122,7 +121,6 @@ impl Test {
     }
 
     /// The names that `--node-count` gives.
-    #[must_use]
     pub fn numbered(count: usize) -> Vec<String> {
         (0..count).map(|number| format!("n{number}")).collect()
     }

@@ -43,13 +43,11 @@ pub struct Reason {
 
 impl Verdict {
     /// Why the run is not valid under `rules`; none if it is.
-    #[must_use]
     pub fn reason(&self, rules: Rules) -> Option<&Reason> {
         if rules == Rules::Strict { self.strict.as_ref() } else { self.lenient.as_ref() }
     }
 
     /// The verdict under `rules`, with its reason.
-    #[must_use]
     pub fn sentence(&self, rules: Rules) -> String {
         match self.reason(rules) {
             None => format!("Valid: {}.", self.summary),
@@ -61,7 +59,6 @@ impl Verdict {
 
 impl Run {
     /// Checks the history of a run that was not aborted.
-    #[must_use]
     pub fn judge(&self) -> Verdict {
         let mut report = check(self.test.workload, &self.history, &self.test.checks);
         let operations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke).count();

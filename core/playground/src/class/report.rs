@@ -10,7 +10,6 @@ const EXERCISES_MAX: usize = 200;
 
 impl Class {
     /// The counts in one sentence.
-    #[must_use]
     pub fn summary(&self) -> String {
         let names = self.entries.iter().map(|entry| &entry.name);
         let students = names.collect::<BTreeSet<_>>().len();
@@ -24,7 +23,6 @@ impl Class {
     }
 
     /// The header, and a row for each entry.
-    #[must_use]
     pub fn rows(&self) -> Vec<Vec<String>> {
         let lang = self.lang;
         let head = lang
@@ -53,7 +51,6 @@ impl Class {
     }
 
     /// The same rows as a table for a page.
-    #[must_use]
     pub fn table(&self) -> Markup {
         let rows = self.rows();
         let marked = |(entry, cells): (&ClassEntry, &Vec<String>)| match entry.verdict.is_solved() {
@@ -84,7 +81,6 @@ impl Class {
     }
 
     /// The rows as CSV, each with its code.
-    #[must_use]
     pub fn csv(&self) -> String {
         let codes = [self.lang.pick("Code", "完成码")].into_iter().chain(self.entries.iter().map(|entry| &*entry.code));
         let mut rows = self.rows();
@@ -94,7 +90,6 @@ impl Class {
 
     /// CSV with a row for each student and a column for each exercise: 1 for solved, else 0, and the sum. An exercise that is
     /// not known has no column, since its codes were not checked.
-    #[must_use]
     pub fn gradebook(&self) -> String {
         let (mut exercises, mut students) = (Vec::<&ClassEntry>::new(), Vec::new());
         let mut solved: BTreeMap<&str, Vec<&str>> = BTreeMap::new();

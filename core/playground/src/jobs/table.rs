@@ -43,7 +43,6 @@ impl Column {
     pub const ALL: [Self; 5] = [Self::Name, Self::Arrival, Self::Burst, Self::Priority, Self::Deadline];
 
     /// Its place in a row.
-    #[must_use]
     pub fn place(self) -> usize {
         self as usize
     }
@@ -59,7 +58,6 @@ pub struct Reading {
 }
 
 /// Reads a table; rows without any text say nothing.
-#[must_use]
 pub fn read(rows: &[Row]) -> Reading {
     let (mut jobs, mut faults) = (Vec::new(), Vec::new());
     for (place, row) in rows.iter().enumerate() {
@@ -101,7 +99,6 @@ pub fn read(rows: &[Row]) -> Reading {
 }
 
 /// The rows of a plan.
-#[must_use]
 pub fn rows(plan: &Plan) -> Vec<Row> {
     plan.jobs.iter().map(row).collect()
 }
@@ -113,7 +110,6 @@ fn row(job: &Job) -> Row {
 }
 
 /// A time as the table spells it: without a unit, without needless digits.
-#[must_use]
 pub fn number(micros: u64) -> String {
     let (whole, rest) = (micros / 1_000_000, micros % 1_000_000);
     match rest {
@@ -123,7 +119,6 @@ pub fn number(micros: u64) -> String {
 }
 
 /// A time that was typed: digits, with a point or a comma before the decimals.
-#[must_use]
 pub fn micros(text: &str) -> Option<u64> {
     /// The largest number of a table: a run of so many seconds takes no longer than one of ten.
     const MOST: f64 = 1e9;
@@ -147,7 +142,6 @@ fn whole(text: &str) -> Option<i32> {
 /// A table whose header names its columns is read as files of tables are ([`switchyard_import::table`]). Without one, lines are
 /// rows, and so are `P1 0 8, P2 1 4` and `P1 0 8; P2 1 4` in a single line; the columns have the order of the table, and
 /// jobs that are only numbers have no names.
-#[must_use]
 pub fn pasted(text: &str) -> Vec<Row> {
     if let Ok(table) = switchyard_import::table::read(text) {
         return table.tasks.iter().map(|task| row(&Job::of(task))).collect();
@@ -197,7 +191,6 @@ fn cells(line: &str) -> Vec<&str> {
 }
 
 /// Rules as a link's view carries them, in words of a few characters: `3;after;larger`.
-#[must_use]
 pub fn rules_text(rules: &Rules) -> String {
     let after = if rules.arrival_first { "" } else { ";after" };
     let larger = if rules.larger_first { ";larger" } else { "" };
@@ -205,7 +198,6 @@ pub fn rules_text(rules: &Rules) -> String {
 }
 
 /// Reads them back; what is not understood is as by default.
-#[must_use]
 pub fn rules_of(text: &str) -> Rules {
     let words: Vec<_> = text.split(';').collect();
     let quantum = words.first().and_then(|word| micros(word)).filter(|quantum| *quantum > 0);

@@ -17,7 +17,6 @@ pub struct Circle {
 
 impl Circle {
     /// `None` for a balancer without a ring.
-    #[must_use]
     pub fn of(policy: &BalancePolicy, nodes: &[NodeState]) -> Option<Self> {
         let members = in_service(nodes);
         if policy.key() == ketama::ENTRY.key {
@@ -36,7 +35,6 @@ impl Circle {
     }
 
     /// The place of a key.
-    #[must_use]
     pub fn place(&self, key: Key) -> f64 {
         let key = key.to_string();
         turn(
@@ -46,13 +44,11 @@ impl Circle {
 }
 
 /// A hash of 64 bits as a fraction of a turn.
-#[must_use]
 pub fn turn(hash: u64) -> f64 {
     hash as f64 / u64::MAX as f64
 }
 
 /// With bounded loads, the most tasks that a node of `weight` may have, when `tasks` are on nodes of the `total` weight.
-#[must_use]
 pub fn bound(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
     (policy.key() == bounded_load::ENTRY.key && total > 0)
         .then(|| bounded_load::bound(bounded_load::factor(policy.values()), tasks, weight, total))

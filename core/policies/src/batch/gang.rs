@@ -31,7 +31,6 @@ pub enum Admission<'a> {
 }
 
 /// When each gang starts; `None` for never.
-#[must_use]
 pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
     let (mut starts, mut held) = (vec![None; gangs.len()], vec![0; gangs.len()]);
     let (mut now, mut free) = (Time::ZERO, slots);

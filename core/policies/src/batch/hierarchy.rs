@@ -35,7 +35,6 @@ pub struct Hierarchy {
 
 impl Hierarchy {
     /// The tree of these queues.
-    #[must_use]
     pub fn new(queues: Vec<Queue>) -> Self {
         let mut children = vec![Vec::new(); queues.len() + 1];
         for (place, queue) in queues.iter().enumerate() {
@@ -52,7 +51,6 @@ impl Hierarchy {
     }
 
     /// The share of the cluster that a queue is guaranteed.
-    #[must_use]
     pub fn guaranteed(&self, queue: usize) -> f64 {
         self.guaranteed[queue].min(self.queues[queue].max)
     }
@@ -63,7 +61,6 @@ impl Hierarchy {
     }
 
     /// Its queues in a cluster of this size, holding nothing.
-    #[must_use]
     pub fn usage(&self, total: Amounts) -> Usage<'_> {
         Usage { tree: self, total, held: vec![[0; 3]; self.queues.len()] }
     }
@@ -86,7 +83,6 @@ impl Usage<'_> {
     }
 
     /// The share of the cluster that a queue holds.
-    #[must_use]
     pub fn share(&self, queue: usize) -> f64 {
         self.share_with(queue, [0; 3])
     }
@@ -105,25 +101,21 @@ impl Usage<'_> {
     }
 
     /// Whether a queue and those above it stay within their `max` with so much more.
-    #[must_use]
     pub fn admits(&self, queue: usize, more: Amounts) -> bool {
         self.limits(queue).all(|(queue, max)| self.share_with(queue, more) <= max + EPSILON)
     }
 
     /// Whether they would if they held nothing else.
-    #[must_use]
     pub fn could_admit(&self, queue: usize, amounts: Amounts) -> bool {
         self.limits(queue).all(|(_, max)| self.dominant(amounts) <= max + EPSILON)
     }
 
     /// Whether a queue stays within its guarantee with so much more.
-    #[must_use]
     pub fn is_owed(&self, queue: usize, more: Amounts) -> bool {
         self.share_with(queue, more) <= self.tree.guaranteed[queue] + EPSILON
     }
 
     /// Whether `claimant` may preempt tasks of `victim` to hold so much more.
-    #[must_use]
     pub fn may_take(&self, claimant: usize, more: Amounts, victim: usize) -> bool {
         let side =
             |own, other| self.tree.path(own).take_while(|queue| self.tree.path(other).all(|it| it != *queue)).last();
@@ -134,7 +126,6 @@ impl Usage<'_> {
     }
 
     /// The queues without parts, in the order in which they are served; ties go to the earlier one.
-    #[must_use]
     pub fn order(&self) -> Vec<usize> {
         let root = self.held.len();
         let (mut leaves, mut open) = (Vec::new(), vec![root]);

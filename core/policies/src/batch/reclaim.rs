@@ -46,7 +46,6 @@ pub struct Cohort<'a> {
 
 impl Cohort<'_> {
     /// The places of the workloads that make room for a newcomer; `None` when it has to wait.
-    #[must_use]
     pub fn admit(&self, newcomer: &Workload) -> Option<Vec<usize>> {
         let mut used = vec![0; self.quotas.len()];
         self.running.iter().chain([newcomer]).for_each(|workload| used[workload.queue] += workload.size);

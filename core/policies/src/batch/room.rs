@@ -21,13 +21,11 @@ fn times(free: Option<Resources>, need: &Resources) -> u64 {
 
 impl Room {
     /// How many such tasks fit on one node.
-    #[must_use]
     pub fn on(&self, node: NodeId, need: &Resources) -> u64 {
         times(self.0.get(node.index()).copied().flatten(), need)
     }
 
     /// How many fit on all.
-    #[must_use]
     pub fn count(&self, need: &Resources) -> u64 {
         self.0.iter().map(|free| times(*free, need)).sum()
     }
@@ -74,7 +72,6 @@ pub struct Reservation {
 
 impl Reservation {
     /// The earliest one for `count` tasks; `None` when the tasks that are `ending` never leave enough.
-    #[must_use]
     pub fn new(
         mut room: Room,
         mut ending: Vec<(Time, NodeId, Resources)>,
@@ -103,7 +100,6 @@ impl Reservation {
     }
 
     /// Whether a task may run on a node until `end`.
-    #[must_use]
     pub fn allows(&self, node: NodeId, need: &Resources, end: Time) -> bool {
         self.loss(node, need, end) <= self.spare
     }

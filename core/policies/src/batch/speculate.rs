@@ -17,7 +17,6 @@ pub struct Running {
 
 impl Running {
     /// Seconds until it ends; infinite for a task without progress.
-    #[must_use]
     pub fn left(&self) -> f64 {
         if self.progress > 0.0 { (1.0 - self.progress) * self.age / self.progress } else { f64::INFINITY }
     }
@@ -36,7 +35,6 @@ pub struct Late {
 
 impl Late {
     /// The place of the task that a node which is not slow should copy, while so many copies run.
-    #[must_use]
     pub fn copy(&self, tasks: &[Running], copies: u32) -> Option<usize> {
         let is_slow = |task: &Running| task.age >= self.minimum_age && task.progress / task.age < self.slow_rate;
         let slow = (0..tasks.len()).filter(|place| is_slow(&tasks[*place]) && !tasks[*place].copied);

@@ -2,13 +2,11 @@
 //! way down the last nodes leave.
 
 /// For a ring with many points, rendezvous and jump: only what the nodes that come or go hold.
-#[must_use]
 pub fn consistent(from: u32, to: u32) -> f64 {
     f64::from(from.abs_diff(to)) / f64::from(from.max(to))
 }
 
 /// A key stays when both remainders are equal: for the smaller count out of every least common multiple.
-#[must_use]
 pub fn modulo(from: u32, to: u32) -> f64 {
     let (mut divisor, mut rest) = (from, to);
     while rest > 0 {
@@ -18,7 +16,6 @@ pub fn modulo(from: u32, to: u32) -> f64 {
 }
 
 /// Equal ranges that are cut anew: a node keeps the overlap of its old and its new range.
-#[must_use]
 pub fn even_ranges(from: u32, to: u32) -> f64 {
     let (few, many) = (u64::from(from.min(to)), u64::from(from.max(to)));
     let kept: u64 = (0..few).map(|node| ((node + 1) * few).saturating_sub(node * many)).sum();
@@ -26,7 +23,6 @@ pub fn even_ranges(from: u32, to: u32) -> f64 {
 }
 
 /// Each new node takes half of one of the equal ranges; `None` when there are more new nodes than ranges.
-#[must_use]
 pub fn split_ranges(from: u32, to: u32) -> Option<f64> {
     match to.checked_sub(from) {
         Some(new) => (new <= from).then(|| f64::from(new) / 2.0 / f64::from(from)),
@@ -35,7 +31,6 @@ pub fn split_ranges(from: u32, to: u32) -> Option<f64> {
 }
 
 /// So many slots, at least 1, spread as evenly as they can be with the fewest moved.
-#[must_use]
 pub fn slots(from: u32, to: u32, slots: u32) -> f64 {
     let held = |node: u32, nodes: u32| slots / nodes + u32::from(node < slots % nodes);
     let kept: u32 = (0..from.min(to)).map(|node| held(node, from).min(held(node, to))).sum();

@@ -47,7 +47,6 @@ impl Place {
 }
 
 /// The level in a key whose measure is [`switchyard_base::policy::Measure::Level`].
-#[must_use]
 pub fn level_of(key: i64) -> i64 {
     key >> TURN_BITS
 }

@@ -42,7 +42,6 @@ pub struct Packing {
 
 impl Packing {
     /// At most `room` nodes of this size.
-    #[must_use]
     pub fn new(size: Size, room: usize) -> Self {
         Self { size, room, free: Vec::new(), pods: 0 }
     }
@@ -64,13 +63,11 @@ impl Packing {
     }
 
     /// How many nodes are in use.
-    #[must_use]
     pub fn nodes(&self) -> usize {
         self.free.len()
     }
 
     /// How many pods are packed.
-    #[must_use]
     pub fn pods(&self) -> u64 {
         self.pods
     }

@@ -18,7 +18,6 @@ pub struct Forecast {
 
 impl Forecast {
     /// One that looks `lead` samples ahead, for a load that repeats after `season` samples.
-    #[must_use]
     pub fn new(lead: usize, season: Option<usize>) -> Self {
         Self { lead, season, samples: Vec::new() }
     }

@@ -24,7 +24,6 @@ impl Default for Rule {
 }
 
 /// The larger share of some resources, each as what is requested and what there is.
-#[must_use]
 pub fn utilisation(resources: [[f64; 2]; 2]) -> f64 {
     resources.iter().filter(|[_, all]| *all > 0.0).map(|[requested, all]| requested / all).fold(0.0, f64::max)
 }
@@ -47,7 +46,6 @@ impl Rule {
     }
 
     /// True when the last addition is long enough ago.
-    #[must_use]
     pub fn is_calm(&self, now: Time, last_add: Option<Time>) -> bool {
         last_add.is_none_or(|added| now >= added + self.delay_after_add)
     }

@@ -25,13 +25,11 @@ pub struct Recommendation {
 }
 
 /// The days of history that so many samples over so many days are worth.
-#[must_use]
 pub fn confidence(days: f64, samples: f64) -> f64 {
     days.min(samples / 1_440.0)
 }
 
 /// From the 50th, 90th and 95th percentile of usage. `confidence` is above 0.
-#[must_use]
 pub fn recommend(percentiles: [f64; 3], confidence: f64, margin: f64, minimum: f64) -> Recommendation {
     let [p50, p90, p95] = percentiles.map(|usage| usage * (1.0 + margin));
     let doubt = 1.0 + 0.001 / confidence;
@@ -67,7 +65,6 @@ impl History {
     }
 
     /// With the default margin and minimum; `None` until samples of two moments are in.
-    #[must_use]
     pub fn recommendation(&self) -> Option<Recommendation> {
         let [first, last] = self.span.filter(|[first, last]| first < last)?;
         let confidence = confidence(last.since(first).as_secs_f64() / DAY, self.samples as f64);

@@ -40,7 +40,6 @@ pub struct Metrics {
 
 impl Metrics {
     /// As a script sees it.
-    #[must_use]
     pub fn record(&self) -> Datum {
         let Self { replicas, ready, value, target, busy, slots, backlog, .. } = *self;
         let numbers = [replicas.into(), ready.into(), value, target, busy, slots.into(), backlog].map(Datum::Real);
@@ -60,7 +59,6 @@ pub struct Recommender {
 
 impl Recommender {
     /// With the script's first state.
-    #[must_use]
     pub fn new(script: &Script, rng: Rng) -> Self {
         Self { runner: Runner::new(Role::Autoscaler, script), rng, metrics: None }
     }

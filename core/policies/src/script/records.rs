@@ -10,7 +10,6 @@ use switchyard_base::ids::TenantId;
 use switchyard_base::interpreter::{Datum, NEVER, Record};
 
 /// Microseconds as seconds.
-#[must_use]
 pub fn seconds(micros: u64) -> Datum {
     Datum::Real((micros as f64 / 1e6).min(NEVER))
 }
@@ -20,7 +19,6 @@ fn units(thousandths: impl Into<u64>) -> Datum {
 }
 
 /// A task that entered its queue as number `turn`. A queue is not told its key.
-#[must_use]
 pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
     keyed_task(script, item, turn, Datum::Unit)
 }
@@ -71,7 +69,6 @@ pub(super) fn requested(script: &Script, request: &Request, shown: Option<&Item>
 }
 
 /// A node.
-#[must_use]
 pub fn node(node: &NodeState) -> Datum {
     let fields = vec![
         Datum::Text(node.name.to_string()),
@@ -90,7 +87,6 @@ pub fn node(node: &NodeState) -> Datum {
 }
 
 /// A field as a script would write it, to 3 decimals.
-#[must_use]
 pub fn written(field: &Datum) -> String {
     match field {
         Datum::Real(number) if *number >= NEVER => "NEVER".to_owned(),

@@ -20,7 +20,6 @@ pub struct Delays(Runner);
 
 impl Delays {
     /// With the script's first state.
-    #[must_use]
     pub fn new(script: &Script) -> Self {
         Self(Runner::new(Role::Retry, script))
     }

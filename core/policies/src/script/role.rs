@@ -24,7 +24,6 @@ impl Role {
     pub const ALL: [Self; 5] = [Self::Queue, Self::Balance, Self::Place, Self::Retry, Self::Autoscaler];
 
     /// Its field under `policies`.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Queue => "queue",
@@ -36,13 +35,11 @@ impl Role {
     }
 
     /// The role with this key.
-    #[must_use]
     pub fn of_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|role| role.key() == key)
     }
 
     /// The functions that are called, with their arguments. A script must define the first.
-    #[must_use]
     pub fn functions(self) -> &'static [(&'static str, &'static [&'static str])] {
         match self {
             Self::Queue => &[

@@ -8,7 +8,6 @@ use switchyard_base::interpreter::Unused;
 const STEM: usize = 5;
 
 /// What a script defines in vain in all of these roles, each with the signature that was probably meant.
-#[must_use]
 pub fn unused(roles: &[Role], script: &Script) -> Vec<(Unused, Option<String>)> {
     let Some(outline) = roles.first().and_then(|role| runner::outline(*role, script).ok()) else { return Vec::new() };
     let called = || roles.iter().flat_map(|role| role.functions());

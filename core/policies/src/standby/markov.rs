@@ -24,7 +24,6 @@ pub struct Chain {
 
 impl Chain {
     /// The share of time in which more than so many units are down.
-    #[must_use]
     pub fn more_down_than(&self, units: u32) -> f64 {
         if self.repairs(1) == 0.0 {
             return 1.0;
@@ -41,7 +40,6 @@ impl Chain {
     }
 
     /// The mean time from all units well until the service is down.
-    #[must_use]
     pub fn mttf(&self) -> f64 {
         let step = |passage: &mut f64, down| {
             *passage = (1.0 + self.repairs(down) * *passage) / self.failures(down);

@@ -140,7 +140,6 @@ impl Default for Restart {
 impl Restart {
     /// The wait before a restart after so many failures in a row, counted from 1: `first`, where that is said, then
     /// `backoff`, twice that, four times that, and never more than `max`.
-    #[must_use]
     pub fn delay(&self, failures: u32) -> Duration {
         let doublings = match self.first {
             Some(first) if failures <= 1 => return first,

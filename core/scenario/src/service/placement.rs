@@ -289,7 +289,6 @@ impl fmt::Display for Taint {
 
 impl Toleration {
     /// Whether this lets containers pass that taint.
-    #[must_use]
     pub fn tolerates(&self, taint: &Taint) -> bool {
         self.effect.is_none_or(|effect| effect == taint.effect)
             && (self.key.is_empty() || self.key == taint.key)
@@ -302,7 +301,6 @@ impl Toleration {
 
 impl Expression {
     /// Whether these labels are as this says.
-    #[must_use]
     pub fn holds(&self, labels: &BTreeMap<String, String>) -> bool {
         let value = labels.get(&self.key);
         let is_one = |value: &String| self.values.contains(value);

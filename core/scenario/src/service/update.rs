@@ -49,7 +49,6 @@ impl Default for UpdateStrategy {
 impl UpdateStrategy {
     /// How many more than `replicas` there may be, and how many of them need not be ready. When rounding leaves
     /// nothing of both, one need not be ready, or nothing could ever be replaced.
-    #[must_use]
     pub fn bounds(&self, replicas: u16) -> (u16, u16) {
         match (self.surge.of_up(replicas), self.unavailable.of_down(replicas)) {
             (0, 0) => (0, 1),
@@ -60,7 +59,6 @@ impl UpdateStrategy {
 
 impl Budget {
     /// How many of `replicas` containers have to be ready before one more may be taken away, that one not counted.
-    #[must_use]
     pub fn must_stay(&self, replicas: u16) -> u16 {
         match (self.min_available, self.max_unavailable) {
             (Some(portion), _) => portion.of_up(replicas),
@@ -72,7 +70,6 @@ impl Budget {
 
 impl Portion {
     /// How many of `whole` this is, a part rounded up.
-    #[must_use]
     pub fn of_up(self, whole: u16) -> u16 {
         match self {
             Self::Count(count) => count,
@@ -81,7 +78,6 @@ impl Portion {
     }
 
     /// How many of `whole` this is, a part rounded down.
-    #[must_use]
     pub fn of_down(self, whole: u16) -> u16 {
         match self {
             Self::Count(count) => count,
@@ -90,7 +86,6 @@ impl Portion {
     }
 
     /// True for nothing at all.
-    #[must_use]
     pub fn is_zero(self) -> bool {
         matches!(self, Self::Count(0) | Self::Percent(0))
     }

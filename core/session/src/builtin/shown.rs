@@ -91,7 +91,6 @@ pub fn beside<F: Family>(place: usize) -> impl Iterator<Item = &'static Entry<F:
 
 /// What became of the claims of a scenario with other policies in the places of its own; `None` when it takes none of
 /// them, or does not run.
-#[must_use]
 pub fn outcome(scenario: &Scenario, sets: &[(&str, &str)]) -> Option<Vec<Claim>> {
     let scenario = match (sets, &scenario.control) {
         ([], _) => scenario.clone(),
@@ -116,7 +115,6 @@ fn broken<F: Slot>(scenario: &Scenario, others: &[&str]) -> usize {
 }
 
 /// Whether the built-in scenario `name` has the policy `key`, and would not be what it says under any of `others`.
-#[must_use]
 pub fn shows<F: Slot>(name: &str, key: &str, others: &[&str]) -> bool {
     having::<F>(name, key).is_some_and(|(own, _)| broken::<F>(&own, others) == others.len())
 }

@@ -88,13 +88,11 @@ pub struct Chain {
 }
 
 /// Why the event `of` of the present branch happened; `None` when it is not known any more.
-#[must_use]
 pub fn chain(session: &Session, of: Seq) -> Option<Chain> {
     Past::of(session).chain(of)
 }
 
 /// What the event `of` followed from, which is the first step of its [`chain`]; `None` when it came from outside.
-#[must_use]
 pub fn cause(session: &Session, of: Seq) -> Option<(How, Seq)> {
     let past = Past::of(session);
     let (how, cause, _) = past.step(past.trace.get(of)?).ok()?;

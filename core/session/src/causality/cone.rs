@@ -22,13 +22,11 @@ pub struct Cone {
 
 impl Cone {
     /// True when `event` can have led to the cone's.
-    #[must_use]
     pub fn has_past(&self, event: &Event) -> bool {
         !is_loss(&event.kind) && self.past.get(&event.site).is_some_and(|last| event.seq <= *last)
     }
 
     /// True when the cone's event can have led to `event`.
-    #[must_use]
     pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
         match sent_as(&event.kind).filter(|_| is_loss(&event.kind)).and_then(|sent| trace.get(sent)) {
             Some(sent) => sent.seq == self.of || self.has_future(sent, trace),
@@ -39,7 +37,6 @@ impl Cone {
 
 /// The cone of the event `of` among the events `within`; `None` when it is not one of them, or not known any more. One walk
 /// over these events.
-#[must_use]
 pub fn cone(trace: &Trace, of: Seq, within: Range<Seq>) -> Option<Cone> {
     let first = within.start.max(trace.first());
     let event = trace.get(of).filter(|event| event.seq >= first && event.seq < within.end)?;

@@ -37,7 +37,6 @@ pub struct Assignment {
 
 impl Assignment {
     /// The built-in exercise with this key.
-    #[must_use]
     pub fn builtin(key: &str) -> Option<Self> {
         if let Some((key, text)) = CODE_EXERCISES.iter().find(|(known, _)| *known == key) {
             let file = ExerciseFile::parse(text).ok()?;
@@ -50,7 +49,6 @@ impl Assignment {
     }
 
     /// A built-in exercise in any of its versions, with the words of the present one.
-    #[must_use]
     pub fn released(exercise: Exercise) -> Option<Self> {
         Some(Self::of(exercise.clone(), Self::builtin(exercise.key)?.file))
     }
@@ -83,7 +81,6 @@ impl Assignment {
     }
 
     /// True when a document is meant as an exercise, even a wrong one: no scenario has a field `scenario`.
-    #[must_use]
     pub fn is_file(text: &str) -> bool {
         let has = |key: &str| text.lines().any(|line| line.trim_start_matches('\u{feff}').starts_with(key));
         has("scenario:") && ["task:", "may:", "choices:", "write:"].into_iter().any(has)
@@ -141,37 +138,31 @@ impl Assignment {
     }
 
     /// What its codes call it: `queues`, or `own-1f3a…`.
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
     /// Whether it is a teacher's own.
-    #[must_use]
     pub fn is_own(&self) -> bool {
         self.exercise.key == OWN
     }
 
     /// Its rules.
-    #[must_use]
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
     }
 
     /// Its role and its tests, if it asks for a script.
-    #[must_use]
     pub fn coding(&self) -> Option<&Coding> {
         self.coding.as_ref()
     }
 
     /// As it is written.
-    #[must_use]
     pub fn file(&self) -> &ExerciseFile {
         &self.file
     }
 
     /// What stands after `exercise=` in an address.
-    #[must_use]
     pub fn link(&self) -> String {
         match self.is_own() {
             true => LINK.to_owned() + &link::pack(&serde_json::to_vec(&self.file).expect("a file has text keys")),
@@ -180,7 +171,6 @@ impl Assignment {
     }
 
     /// The place of the right choice of a prediction, and when it comes true.
-    #[must_use]
     pub fn answer(&self) -> Option<(usize, Time)> {
         let mut session = Session::new(self.exercise.scenario.clone()).ok().filter(|_| !self.choices.is_empty())?;
         session.seek(self.file.at);

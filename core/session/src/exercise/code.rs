@@ -83,13 +83,11 @@ impl fmt::Display for Refused {
 impl std::error::Error for Refused {}
 
 /// True when a text is meant as a code.
-#[must_use]
 pub fn is_code(text: &str) -> bool {
     text.trim().starts_with("SY")
 }
 
 /// True when the check of a code matches, whatever its exercise. Nothing is replayed.
-#[must_use]
 pub fn is_intact(code: &str) -> bool {
     let content = code.trim().splitn(3, '.').nth(2).filter(|content| content.len() <= CODE_LIMIT);
     let bytes = content.and_then(|content| URL_SAFE_NO_PAD.decode(content).ok()).unwrap_or_default();
@@ -113,7 +111,6 @@ pub(super) fn name(exercise: &Exercise) -> String {
 }
 
 /// The name of the exercise that a code is for.
-#[must_use]
 pub fn name_in(code: &str) -> Option<&str> {
     Some(code.trim().strip_prefix(FORMAT)?.strip_prefix('.')?.split_once('.')?.0)
 }

@@ -69,37 +69,31 @@ impl Coding {
     }
 
     /// What the script decides.
-    #[must_use]
     pub fn role(&self) -> Role {
         self.role
     }
 
     /// The script that a student begins with.
-    #[must_use]
     pub fn start(&self) -> Script {
         Script::new(&self.start)
     }
 
     /// The seeds that a student sees: the scenario's own, and those after it.
-    #[must_use]
     pub fn seeds(&self) -> Vec<u64> {
         self.seeds_from(self.plain.seed)
     }
 
     /// As many seeds, from another first one.
-    #[must_use]
     pub fn seeds_from(&self, first: u64) -> Vec<u64> {
         (0..self.seeds).map(|place| first.wrapping_add(place.into())).collect()
     }
 
     /// The run of a script with one seed.
-    #[must_use]
     pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
         Scenario { seed, ..self.plain.clone() }.scripted(self.role, script.clone())
     }
 
     /// The result of each test. For many scripts, one [`Judge`] saves the runs of the references.
-    #[must_use]
     pub fn judge(&self, script: &Script, seeds: &[u64]) -> Vec<Judged> {
         Judge::new(self, seeds).judge(script)
     }

@@ -104,7 +104,6 @@ pub struct Test {
 
 impl Test {
     /// Its words in the language with this tag; the metric where it has none.
-    #[must_use]
     pub fn said(&self, tag: &str) -> &str {
         self.say.say_or(tag, &self.metric)
     }
@@ -128,7 +127,6 @@ impl Words {
     }
 
     /// In the language with this tag, or else in the other.
-    #[must_use]
     pub fn say(&self, tag: &str) -> &str {
         let is_chinese = self.english.is_empty() || tag.starts_with("zh") && !self.chinese.is_empty();
         if is_chinese { &self.chinese } else { &self.english }
@@ -178,13 +176,11 @@ pub struct Goal {
 
 impl Goal {
     /// A sentence with its words, which may be empty.
-    #[must_use]
     pub fn new(when: &str, say: &str) -> Self {
         Self { when: when.to_owned(), say: say.into() }
     }
 
     /// Its words in the language with this tag; the sentence where it has none.
-    #[must_use]
     pub fn said(&self, tag: &str) -> &str {
         self.say.say_or(tag, &self.when)
     }

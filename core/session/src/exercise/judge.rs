@@ -35,7 +35,6 @@ pub struct Judged {
 
 impl Judged {
     /// The value and its bounds as an expectation about `metric`, which prints them with their label and unit.
-    #[must_use]
     pub fn claim(&self, metric: &str) -> Claim {
         Claim { name: metric.to_owned(), bounds: Bounds { min: self.min, max: self.max }, value: self.value }
     }
@@ -73,20 +72,17 @@ struct Measured {
 
 impl Judge {
     /// Runs the references with these seeds; with the exercise's own when none is given.
-    #[must_use]
     pub fn new(coding: &Coding, seeds: &[u64]) -> Self {
         let seeds = if seeds.is_empty() { coding.seeds() } else { seeds.to_vec() };
         Self { coding: coding.clone(), trials: seeds.into_iter().map(|seed| Trial::new(coding, seed)).collect() }
     }
 
     /// The first test whose reference gives no value with some seed, by its place: no script can pass it.
-    #[must_use]
     pub fn unbounded(&self) -> Option<usize> {
         self.trials.iter().find_map(|trial| trial.bounds.iter().position(Option::is_none))
     }
 
     /// The result of each test.
-    #[must_use]
     pub fn judge(&self, script: &Script) -> Vec<Judged> {
         let mut judging = Judging::new(script.clone());
         loop {
@@ -130,7 +126,6 @@ pub struct Judging {
 
 impl Judging {
     /// Before the first seed.
-    #[must_use]
     pub fn new(script: Script) -> Self {
         Self { script, trial: 0, world: None, worst: Vec::new() }
     }

@@ -25,13 +25,11 @@ pub fn keys() -> impl Iterator<Item = &'static str> {
 }
 
 /// The solutions of the puzzle with this key, if there is one.
-#[must_use]
 pub fn solutions(key: &str) -> Option<&'static [&'static [u8]]> {
     SOLUTIONS.iter().find(|(known, _)| *known == key).map(|(_, solutions)| *solutions)
 }
 
 /// The completion code for choices that solve a puzzle.
-#[must_use]
 pub fn code(key: &str, choices: &[u8]) -> Option<String> {
     solutions(key)?.contains(&choices).then(|| written(key, choices))
 }

@@ -17,7 +17,6 @@ const HEAD: &str = "\
 ";
 
 /// The file, with a group for each alarm: they are evaluated at intervals of their own.
-#[must_use]
 pub fn text(alarms: &[AlarmRule]) -> String {
     let group = |(place, alarm): (usize, &AlarmRule)| {
         let [name, expr] = [alarm.name.clone(), expression(alarm)].map(Value::String);

@@ -15,7 +15,6 @@ use std::borrow::Cow;
 ///
 /// assert_eq!(["=1+1", "-1.5", "P1"].map(text_cell), ["'=1+1", "-1.5", "P1"]);
 /// ```
-#[must_use]
 pub fn text_cell(text: &str) -> Cow<'_, str> {
     // Some spreadsheets trim blanks before they look.
     let is_formula = text.trim_start_matches(['\'', ' ']).starts_with(['=', '+', '-', '@', '\t', '\r', '\n']);

@@ -72,7 +72,6 @@ fn describe_term(control: &ControlPolicy, term: Term) -> String {
 }
 
 /// The name of a safety property in English, as in `safety violated: leader completeness`.
-#[must_use]
 pub fn invariant_name(invariant: Invariant) -> &'static str {
     match invariant {
         Invariant::ElectionSafety => "election safety",
@@ -88,7 +87,6 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
 }
 
 /// True when the script or random faults can set a clock to a rate for which the protocol's lease makes no allowance.
-#[must_use]
 pub fn drifts_too_far(scenario: &Scenario) -> bool {
     let Some(allowed) = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm()) else {
         return false;

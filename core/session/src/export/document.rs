@@ -38,7 +38,6 @@ pub struct MadeBy<'a> {
 
 impl<'a> MadeBy<'a> {
     /// `scenario` is `None` for an experiment of the laboratory, which has no policies.
-    #[must_use]
     pub fn new(source: &'a str, overrides: Vec<(&'a str, &'a str)>, scenario: Option<&'a Scenario>) -> Self {
         let policies = scenario.map(|scenario| &scenario.policies);
         Self { version: env!("CARGO_PKG_VERSION"), source, overrides, columns: &[], policies }
@@ -50,7 +49,6 @@ impl<'a> MadeBy<'a> {
     }
 
     /// One line for the end of a text, which calls the source `name`.
-    #[must_use]
     pub fn line(&self, name: &str) -> String {
         let sets: String = self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
         let columns: String =
@@ -61,7 +59,6 @@ impl<'a> MadeBy<'a> {
 
 impl<'a> Document<'a> {
     /// `is_early` says that the run was stopped before its end, where its claims say nothing.
-    #[must_use]
     pub fn new(report: &'a Report<'a>, view: &'a View, made_by: &'a MadeBy<'a>, is_early: bool) -> Self {
         let (claims_met, control) = ((!is_early).then(|| report.is_met()), view.protocol.map(|_| &view.control_tally));
         Self { report, claims_met, control, progress: None, notes: &[], made_by }
@@ -80,7 +77,6 @@ impl<'a> Document<'a> {
     }
 
     /// As indented JSON.
-    #[must_use]
     pub fn text(&self) -> String {
         serde_json::to_string_pretty(self).expect("a report is plain data") + "\n"
     }

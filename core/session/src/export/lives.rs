@@ -181,7 +181,6 @@ impl Life {
 
 impl Attempt {
     /// The key of the policy that decided.
-    #[must_use]
     pub fn rule(&self) -> &'static str {
         fn key<F: Family>(place: u8) -> &'static str {
             F::TABLE.get(usize::from(place)).map_or(F::NAME, |entry| entry.key)

@@ -29,7 +29,6 @@ pub struct Line<'a> {
 
 impl Line<'_> {
     /// The line without its end.
-    #[must_use]
     pub fn json(&self) -> String {
         // Events hold no text of the user, so a string that begins with a digit is a time.
         let plain = serde_json::to_string(self).unwrap_or_default();

@@ -18,7 +18,6 @@ const COLUMN: [usize; 2] = [13, 19];
 const RESERVED: [&str; 2] = ["CPU requested", "the utilisation includes the CPU requests of containers, used or not"];
 
 /// The table for a terminal: a column for each lane, `*` beside the best, `!` beside what a lane that falls short cannot win.
-#[must_use]
 pub fn text(scenario: &Scenario, table: &Table) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.
@@ -289,7 +288,6 @@ pub(super) fn spread(estimate: Option<Estimate>) -> [String; 3] {
 
 /// The table as JSON. With autoscalers, `frontier` names the lanes that no other beats in both cost and p99. A lane that
 /// falls short has its work as `shortfall`. `utilisation_is_reserved` is there when containers reserve processors.
-#[must_use]
 pub fn json(scenario: &Scenario, table: &Table) -> Value {
     let mut all = json!({
         "title": scenario.title,

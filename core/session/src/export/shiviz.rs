@@ -44,7 +44,6 @@ struct Entry {
 
 impl Clocks {
     /// How many events came when there was no more room.
-    #[must_use]
     pub fn left_out(&self) -> u64 {
         self.left_out
     }

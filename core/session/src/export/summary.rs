@@ -19,13 +19,11 @@ const WORKERS: usize = 32;
 const WIDTH: usize = 60;
 
 /// The page of a run of which only the view is known.
-#[must_use]
 pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     with_progress(scenario, view, report, &Progress::default())
 }
 
 /// The page. Every line is shorter than 100 characters, the title, the summary and the sentence on unfinished work aside.
-#[must_use]
 pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress: &Progress) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.

@@ -15,7 +15,6 @@ const COLUMN: [usize; 2] = [13, 19];
 
 /// The curves for a terminal: a table for each measure with a row for each load, `*` beside the best, and below it where
 /// the winner changes.
-#[must_use]
 pub fn text(scenario: &Scenario, curves: &Curves) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.
@@ -138,7 +137,6 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
 
 /// The curves as JSON. `winners` has the least mean at each load, and `clear_winners` `null` where that is not significant.
 /// A lane that falls short at a load has its work there as `shortfall`, and is no winner.
-#[must_use]
 pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
     let lane = |(lane, shortfall): (&Cell, Option<Work>)| {
         let of = |measure| estimate(lane.estimate(measure));

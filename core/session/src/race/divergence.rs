@@ -80,7 +80,6 @@ impl Divergence {
     }
 
     /// The first difference, as far as it is known.
-    #[must_use]
     pub fn found(&self) -> Option<Difference> {
         self.found
     }

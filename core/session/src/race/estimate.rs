@@ -13,7 +13,6 @@ pub struct Estimate {
 
 impl Estimate {
     /// Over one value of each run; `None` without values.
-    #[must_use]
     pub fn of(values: &[f64]) -> Option<Self> {
         let count = values.len() as f64;
         let mean = values.iter().sum::<f64>() / count;
@@ -30,7 +29,6 @@ impl Estimate {
 
     /// True when the interval does not hold 0: the sign of the mean is no accident. Equal differences in every run have
     /// an interval without width.
-    #[must_use]
     pub fn is_clear(&self) -> bool {
         self.interval.is_some_and(|[low, high]| low > 0.0 || high < 0.0)
     }

@@ -56,14 +56,12 @@ const ALIASES: [(&str, &str); 4] = [
 
 impl Figure {
     /// The key as it is shown: the plain name where the released key is obscure.
-    #[must_use]
     pub fn plain_key(&self) -> &'static str {
         ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, plain)| plain)
     }
 
     /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy, of
     /// autoscalers and data, of batch jobs, of disks.
-    #[must_use]
     pub fn is_optional(&self) -> bool {
         ["probe_", "clients_", "detector_", "availability_", "elastic_", "batch_", "disks_"]
             .iter()
@@ -73,7 +71,6 @@ impl Figure {
     /// True for those that a run can improve by leaving work undone. Times and ratios are over finished work only. What is
     /// not done costs and wastes nothing, a request that hangs has not failed, and a task counts as completed although
     /// its client has given up.
-    #[must_use]
     pub fn favours_undone_work(&self) -> bool {
         let families = ["makespan", "turnaround_", "wait_", "response_", "slowdown_", "fairness", "cost"];
         let clients = ["clients_outage", "clients_failed", "clients_wasted", "clients_p99"];
@@ -82,14 +79,12 @@ impl Figure {
     }
 
     /// Whether a lane cannot win it. `shortfall` is the lane's, of [`super::shortfalls`].
-    #[must_use]
     pub fn bars(&self, shortfall: Option<Work>) -> bool {
         shortfall.is_some() && self.favours_undone_work()
     }
 
     /// Marks the best of the lanes: none when all are equally good. Where two intervals overlap, neither mean beats the other.
     /// A lane that the figure [bars](Figure::bars) is never best, and beats no other.
-    #[must_use]
     pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
         let lanes = estimates.iter().zip(shortfalls);
         let rivals: Vec<_> = lanes.map(|(estimate, short)| estimate.filter(|_| !self.bars(*short))).collect();
@@ -97,7 +92,6 @@ impl Figure {
     }
 
     /// Its value in a run with these figures; `None` when the run has none, as when no task was done.
-    #[must_use]
     pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
         (self.read)(metrics, tally)
     }
@@ -105,7 +99,6 @@ impl Figure {
 
 impl Better {
     /// True when `a` is better than `b`.
-    #[must_use]
     pub fn than(self, a: f64, b: f64) -> bool {
         match self {
             Self::More => a > b,
@@ -116,7 +109,6 @@ impl Better {
 }
 
 /// Marks the best of some values: none when all are equally good.
-#[must_use]
 pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
     let beaten = |value: f64| values.iter().flatten().any(|other| better.than(*other, value));
     let all_alike = !values.iter().flatten().any(|value| beaten(*value));

@@ -3,7 +3,6 @@
 use super::{Table, Work};
 
 /// For each pair of a price and a p99, whether it is on the frontier: no other is as good in both and better in one.
-#[must_use]
 pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
     let is_beaten =
         |own: &[f64; 2]| points.iter().flatten().any(|other| other[0] <= own[0] && other[1] <= own[1] && other != own);
@@ -11,7 +10,6 @@ pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
 }
 
 /// The same among the lanes that do their work: one that falls short is cheap and quick for that reason.
-#[must_use]
 pub fn frontier_without(shortfalls: &[Option<Work>], points: &[Option<[f64; 2]>]) -> Vec<bool> {
     let rivals = points.iter().zip(shortfalls).map(|(point, shortfall)| point.filter(|_| shortfall.is_none()));
     frontier(&rivals.collect::<Vec<_>>())
@@ -19,14 +17,12 @@ pub fn frontier_without(shortfalls: &[Option<Work>], points: &[Option<[f64; 2]>]
 
 impl Table {
     /// For each lane, whether it is on the frontier.
-    #[must_use]
     pub fn frontier(&self) -> Vec<bool> {
         frontier_without(&self.shortfalls(), &self.cost_and_p99())
     }
 
     /// The mean cost and p99 of each lane: that of the clients' answers where clients wait, else of the turnaround. `None`
     /// for a lane that has completed nothing.
-    #[must_use]
     pub fn cost_and_p99(&self) -> Vec<Option<[f64; 2]>> {
         let point =
             |lane: &super::Row| Some([lane.mean("cost")?, lane.mean("clients_p99").or(lane.mean("turnaround_p99"))?]);

@@ -282,7 +282,6 @@ pub fn setting(text: &str) -> Result<Setting, String> {
 }
 
 /// The settings of lanes that have these policies, as a link carries them: each is called by what sets it apart.
-#[must_use]
 pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
     let told: Vec<Value> = lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
     let differs = |key: &&&str| told.iter().any(|policies| policies.get(**key) != told[0].get(**key));
@@ -313,7 +312,6 @@ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
 }
 
 /// The same for lanes that also set other things than policies, as paths and values by lane.
-#[must_use]
 pub fn of_link(lanes: &[Policies], others: &[Vec<(String, String)>]) -> Vec<Setting> {
     let (mut settings, are_alike) = (of_policies(lanes), lanes.iter().all(|lane| *lane == lanes[0]));
     for (setting, others) in settings.iter_mut().zip(others) {
@@ -329,7 +327,6 @@ pub fn of_link(lanes: &[Policies], others: &[Vec<(String, String)>]) -> Vec<Sett
 }
 
 /// The settings of the lanes that a scenario names under `compare`, each called by its protocol and its broken rule.
-#[must_use]
 pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
     let setting = |control: &ControlPolicy| Setting {
         name: control
@@ -360,7 +357,6 @@ fn named(sets: Vec<(String, String)>) -> Setting {
 }
 
 /// The path as a scenario has it: `policies.queue` for `queue`. One that begins with no policy stays as it is.
-#[must_use]
 pub fn full_path(path: &str) -> String {
     match POLICIES.contains(&path.split(['.', '[']).next().unwrap_or(path)) {
         true => format!("policies.{path}"),

@@ -37,7 +37,6 @@ pub const MEASURES: [Measure; 2] = [Measure::Mean, Measure::P99];
 
 impl Measure {
     /// How files spell it.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Mean => "mean",
@@ -214,7 +213,6 @@ impl Sweep {
     }
 
     /// How much of the sweep is over, 0 to 1.
-    #[must_use]
     pub fn progress(&self) -> f64 {
         let lane = &self.lanes[self.run % self.lanes.len()];
         let current = self.world.as_ref().map_or(0.0, |world| share(world, &lane.scenario));
@@ -222,7 +220,6 @@ impl Sweep {
     }
 
     /// What is known so far: the loads that are done.
-    #[must_use]
     pub fn curves(&self) -> Curves {
         let done = self.run / (self.curves.seeds as usize * self.lanes.len());
         Curves { points: self.curves.points[..done].to_vec(), ..self.curves.clone() }
@@ -267,7 +264,6 @@ fn outcome(world: &World, lane: &Lane) -> Result<Outcome, Refused> {
 
 impl Point {
     /// For each lane, its work if it falls short at this load: see [`shortfalls`].
-    #[must_use]
     pub fn shortfalls(&self) -> Vec<Option<Work>> {
         shortfalls(&self.lanes.iter().map(|cell| Work::mean(&cell.work)).collect::<Vec<_>>())
     }
@@ -280,13 +276,11 @@ impl Point {
 
 impl Cell {
     /// A measure over the seeds; `None` when no task was done.
-    #[must_use]
     pub fn estimate(&self, measure: Measure) -> Option<Estimate> {
         Estimate::of(&self.runs[measure as usize].iter().flatten().copied().collect::<Vec<_>>())
     }
 
     /// This lane less another, seed by seed.
-    #[must_use]
     pub fn less(&self, other: &Self, measure: Measure) -> Option<Estimate> {
         let pairs = self.runs[measure as usize].iter().zip(&other.runs[measure as usize]);
         Estimate::of(&pairs.filter_map(|(mine, theirs)| Some((*mine)? - (*theirs)?)).collect::<Vec<_>>())
@@ -296,7 +290,6 @@ impl Cell {
 impl Curves {
     /// The lane that is best at each load. Among equally good ones it is the one that stays best longest, so that the winner
     /// changes as seldom as it can. A lane that falls short is not best. `None` where no other has done a task.
-    #[must_use]
     pub fn winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let least = |point: &Point| {
             let values: Vec<_> = point.rivals().into_iter().map(|cell| Some(cell?.estimate(measure)?.mean)).collect();
@@ -318,7 +311,6 @@ impl Curves {
 
     /// The winner at each load where it is significantly better than each other lane. One seed cannot show significance, and
     /// its winners all count.
-    #[must_use]
     pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let is_clear = |point: &Point, winner: usize| {
             let others = point.rivals().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
@@ -330,20 +322,17 @@ impl Curves {
     }
 
     /// The loads at which a lane falls short, each with its work there.
-    #[must_use]
     pub fn shortfalls(&self, lane: usize) -> Vec<(f64, Work)> {
         self.points.iter().filter_map(|point| Some((point.rho, (*point.shortfalls().get(lane)?)?))).collect()
     }
 
     /// Whether the winner at every load is clear.
-    #[must_use]
     pub fn are_clear(&self, measure: Measure) -> bool {
         self.clear_winners(measure) == self.winners(measure)
     }
 
     /// Where the winner changes, each on the straight lines between two loads. Where it changes because one of the two lanes
     /// falls short, the lines say nothing, and the change is at the higher load.
-    #[must_use]
     pub fn crossings(&self, measure: Measure) -> Vec<Crossing> {
         let winners = self.winners(measure);
         let pairs = self.points.windows(2).zip(winners.windows(2));

@@ -86,7 +86,6 @@ impl Table {
     }
 
     /// For each lane, its work if it falls short: see [`shortfalls`].
-    #[must_use]
     pub fn shortfalls(&self) -> Vec<Option<Work>> {
         let keys = ["work_offered", "work_undone", "work_in_flight", "work_stuck", "utilisation"];
         let work = |row: &Row| Work::new(keys.map(|key| row.mean(key).unwrap_or(0.0)));

@@ -39,7 +39,6 @@ pub struct Work {
 
 impl Work {
     /// The work of a run at a moment.
-    #[must_use]
     pub fn of(view: &View) -> Self {
         match view.over {
             true => Self::at_end(&view.metrics, &view.tally, Some(view.until)),
@@ -48,32 +47,27 @@ impl Work {
     }
 
     /// From the numbers of [`Work::numbers`].
-    #[must_use]
     pub fn new([offered, undone, in_flight, stuck, utilisation]: [f64; 5]) -> Self {
         Self { offered, undone, in_flight, stuck, utilisation }
     }
 
     /// Offered, undone, in flight, stuck, utilisation.
-    #[must_use]
     pub fn numbers(self) -> [f64; 5] {
         [self.offered, self.undone, self.in_flight, self.stuck, self.utilisation]
     }
 
     /// The mean of several runs; no work without any.
-    #[must_use]
     pub fn mean(runs: &[Self]) -> Self {
         let mean = |place: usize| runs.iter().map(|run| run.numbers()[place]).sum::<f64>() / runs.len().max(1) as f64;
         Self::new([0, 1, 2, 3, 4].map(mean))
     }
 
     /// The share that is undone, 0 to 1.
-    #[must_use]
     pub fn share_undone(self) -> f64 {
         if self.offered > 0.0 { self.undone / self.offered } else { 0.0 }
     }
 
     /// True when work is stuck; over several seeds, half a task or more in the mean.
-    #[must_use]
     pub fn is_stuck(self) -> bool {
         self.stuck >= 0.5
     }
@@ -129,7 +123,6 @@ impl Work {
 }
 
 /// For each of the runs that are compared, its work if it falls short.
-#[must_use]
 pub fn shortfalls(runs: &[Work]) -> Vec<Option<Work>> {
     let falls_short = |run: &Work| run.is_stuck() || runs.iter().any(|other| run.leaves_far_more_than(*other));
     runs.iter().map(|run| Some(*run).filter(falls_short)).collect()

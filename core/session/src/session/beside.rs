@@ -40,13 +40,11 @@ impl Session {
     }
 
     /// The branch that the present one is compared with.
-    #[must_use]
     pub fn beside(&self) -> Option<BranchId> {
         self.beside.as_ref().map(|beside| beside.branch)
     }
 
     /// The same moment in the branch beside.
-    #[must_use]
     pub fn beside_view(&self) -> Option<View> {
         let beside = self.beside.as_ref()?;
         let place = self.place_of(beside.branch)?;
@@ -54,25 +52,21 @@ impl Session {
     }
 
     /// Where the present branch and the one beside it part, once both are known so far.
-    #[must_use]
     pub fn parting(&self) -> Option<&Parting> {
         self.beside.as_ref().and_then(|beside| beside.search.found())
     }
 
     /// The first thing done by hand that both do not have in common: what makes them part, whether one sees it yet or not.
-    #[must_use]
     pub fn parting_inputs(&self) -> Option<&[Option<Step>; 2]> {
         self.beside.as_ref().map(|beside| beside.search.inputs())
     }
 
     /// Everything known of a branch.
-    #[must_use]
     pub fn trace_of(&self, branch: BranchId) -> Option<&Trace> {
         self.place_of(branch).map(|place| self.branches[place].trace())
     }
 
     /// As [`Session::edition`], of any branch.
-    #[must_use]
     pub fn edition_of(&self, branch: BranchId) -> Option<u64> {
         self.place_of(branch).map(|place| self.branches[place].edition)
     }

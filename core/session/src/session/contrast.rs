@@ -32,7 +32,6 @@ pub struct Differs {
 
 impl Contrast {
     /// True when nothing differs.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
@@ -60,7 +59,6 @@ const FIGURES: [(&str, Read); 15] = [
 ];
 
 /// What differs between `here` and `there`.
-#[must_use]
 pub fn contrast(here: &View, there: &View) -> Contrast {
     let workers = here.workers.len().max(there.workers.len());
     let other_worker = |place: &usize| match (here.workers.get(*place), there.workers.get(*place)) {

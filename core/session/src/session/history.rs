@@ -103,13 +103,11 @@ impl Session {
     }
 
     /// What [`Session::undo`] would undo.
-    #[must_use]
     pub fn undoable(&self) -> Option<&UserAction> {
         self.history.undo.back().map(|(action, _)| action)
     }
 
     /// What [`Session::redo`] would do again.
-    #[must_use]
     pub fn redoable(&self) -> Option<&UserAction> {
         self.history.redo.last().map(|(action, _)| action)
     }

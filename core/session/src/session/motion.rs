@@ -6,13 +6,11 @@ use switchyard_world::world::World;
 
 impl Session {
     /// The present moment: [`World::messages`], [`World::done`] and the like.
-    #[must_use]
     pub fn world(&self) -> &World {
         &self.moment.world
     }
 
     /// The same moment in the branch beside.
-    #[must_use]
     pub fn beside_world(&self) -> Option<&World> {
         self.beside.as_ref().map(|beside| &beside.moment.world)
     }

@@ -45,7 +45,6 @@ pub struct Offshoot {
 
 impl Tree {
     /// A lone branch with these inputs.
-    #[must_use]
     pub fn lone(inputs: Vec<Step>) -> Self {
         Self { branches: vec![Offshoot { inputs, ..Offshoot::default() }], present: 0, beside: None }
     }
@@ -121,7 +120,6 @@ impl Marks {
 
 impl Session {
     /// Its branches as plain data. A lone branch is as far as its present moment, and no further.
-    #[must_use]
     pub fn tree(&self) -> Tree {
         let alone = self.branches.len() == 1;
         let place = |id: BranchId| self.place_of(id).unwrap_or(0);
@@ -180,14 +178,12 @@ impl Session {
     }
 
     /// Hashes along the present branch, none of them after this moment.
-    #[must_use]
     pub fn marks(&self) -> Vec<Mark> {
         let next = self.moment.world.next_seq();
         self.branches[self.current].marks().iter().copied().filter(|mark| mark.seq < next).collect()
     }
 
     /// Where this run, simulated as far as the shared one, left that: compares its hashes with those of the other.
-    #[must_use]
     pub fn departure(&self, shared: &[Mark]) -> Departure {
         let own = self.branches[self.current].marks();
         let mut departure = Departure { equal: 0, by: None, until: None };

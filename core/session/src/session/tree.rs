@@ -73,13 +73,11 @@ impl Session {
     }
 
     /// The present branch.
-    #[must_use]
     pub fn branch(&self) -> BranchId {
         self.branches[self.current].id
     }
 
     /// All branches, oldest first.
-    #[must_use]
     pub fn branches(&self) -> Vec<BranchView> {
         let view = |branch: &Branch| BranchView {
             id: branch.id,

@@ -41,13 +41,11 @@ pub enum Advanced {
 
 impl Watch {
     /// Watches these.
-    #[must_use]
     pub fn new(predicates: impl IntoIterator<Item = Predicate>) -> Self {
         Self { sentences: predicates.into_iter().map(|predicate| Sentence { predicate, held: true }).collect() }
     }
 
     /// True when nothing is watched.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.sentences.is_empty()
     }
@@ -111,7 +109,6 @@ impl Session {
     }
 
     /// The names that a sentence about this run may use now: those of the scenario, and nodes that were added.
-    #[must_use]
     pub fn names(&self) -> Names<'_> {
         let view = self.view();
         let workers = view.workers.into_iter().map(|worker| worker.name);
@@ -135,14 +132,12 @@ impl Session {
     }
 
     /// The next event of this kind that is known, after this moment.
-    #[must_use]
     pub fn next_known(&self, kind: Happening) -> Option<Seq> {
         let next = self.moment.world.next_seq();
         self.trace().since(next).find(|event| event.seq >= next && kind.is(event)).map(|event| event.seq)
     }
 
     /// The last event of this kind before the one that this moment follows.
-    #[must_use]
     pub fn last_known(&self, kind: Happening) -> Option<Seq> {
         // The event that was gone to last is the last that happened, or one of its step.
         let next = self.moment.world.next_seq();
@@ -151,7 +146,6 @@ impl Session {
     }
 
     /// How many events the trace no longer has.
-    #[must_use]
     pub fn forgotten(&self) -> Seq {
         self.trace().first()
     }

@@ -24,13 +24,11 @@ const ENDINGS: [(&str, [&str; 2]); 12] = [
 ];
 
 /// The released key of a metric: `control.offices` for `control.leaders_elected`. Any other name is returned as it is.
-#[must_use]
 pub fn released_name(name: &str) -> String {
     rename_ending(&rename_group(name, PLAIN, RELEASED), PLAIN, RELEASED)
 }
 
 /// The name under which a released key is shown: the inverse of [`released_name`].
-#[must_use]
 pub fn plain_name(key: &str) -> String {
     rename_group(&rename_ending(key, RELEASED, PLAIN), RELEASED, PLAIN)
 }

@@ -39,7 +39,6 @@ impl Happening {
     ];
 
     /// How a sentence calls it.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Election => "election",
@@ -54,7 +53,6 @@ impl Happening {
     }
 
     /// Whether an event is one.
-    #[must_use]
     pub fn is(self, event: &Event) -> bool {
         Happened::of(event).has(self)
     }
@@ -76,7 +74,6 @@ impl From<Happening> for Happened {
 
 impl Happened {
     /// The kinds of one event; a late completion is two.
-    #[must_use]
     pub fn of(event: &Event) -> Self {
         let kinds: &[Happening] = match &event.kind {
             EventKind::Consensus { .. } | EventKind::Protocol { .. } => match event.kind.milestone() {
@@ -102,7 +99,6 @@ impl Happened {
     }
 
     /// True when one of this kind is among them.
-    #[must_use]
     pub fn has(self, happening: Happening) -> bool {
         self.0 & happening.bit() != 0
     }

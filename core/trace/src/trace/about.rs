@@ -15,7 +15,6 @@ impl From<AnyNote> for EventKind {
 
 impl EventKind {
     /// What a decision of the control plane's protocol means, whichever protocol it is; `None` for all other events.
-    #[must_use]
     pub fn milestone(&self) -> Option<Milestone> {
         match self {
             Self::Consensus { note } => Some(note.milestone()),
@@ -25,13 +24,11 @@ impl EventKind {
     }
 
     /// What it says about resilience.
-    #[must_use]
     pub fn incident(&self) -> Option<Incident> {
         if let Self::Resilience(incident) = self { Some(**incident) } else { None }
     }
 
     /// The task that it is about.
-    #[must_use]
     pub fn task(&self) -> Option<TaskId> {
         match *self {
             Self::TaskArrived { task, .. }
@@ -59,7 +56,6 @@ impl EventKind {
     }
 
     /// The container that it is about.
-    #[must_use]
     pub fn container(&self) -> Option<ContainerId> {
         match *self {
             Self::ContainerCreated { container, .. }

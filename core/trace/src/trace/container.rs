@@ -38,7 +38,6 @@ pub enum StopReason {
 
 impl StopReason {
     /// True when the container is placed again afterwards.
-    #[must_use]
     pub fn comes_back(self) -> bool {
         matches!(self, Self::Evicted | Self::Preempted)
     }

@@ -44,7 +44,6 @@ pub enum RepairMessage {
 
 impl DiskEvent {
     /// The task that it is about.
-    #[must_use]
     pub fn task(&self) -> Option<TaskId> {
         match *self {
             Self::ResultDiscarded { task, .. } | Self::WrongResultAccepted { task, .. } => Some(task),

@@ -19,7 +19,6 @@ impl Default for Fingerprint {
 
 impl Fingerprint {
     /// The hash so far.
-    #[must_use]
     pub fn value(self) -> u64 {
         // The finalizer of SplitMix64: every bit of the state reaches every bit of the value.
         let mut z = self.0;

@@ -98,7 +98,6 @@ pub enum ResilienceMessage {
 impl Incident {
     /// The task that it is about.
     #[inline(never)]
-    #[must_use]
     pub fn task(&self) -> Option<TaskId> {
         match *self {
             Self::AttemptFailed { task, .. } => task,

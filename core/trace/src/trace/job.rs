@@ -34,7 +34,6 @@ pub enum JobEvent {
 
 impl JobEvent {
     /// The task that it is about.
-    #[must_use]
     pub fn task(&self) -> Option<TaskId> {
         match *self {
             Self::WorkLost { task, .. }

@@ -54,31 +54,26 @@ impl Chunk {
 
 impl Trace {
     /// An empty trace that keeps the newest `capacity` events.
-    #[must_use]
     pub fn new(capacity: usize) -> Self {
         Self { full: VecDeque::new(), open: Chunk::default(), skipped: 0, capacity: capacity.max(1) }
     }
 
     /// The number of the oldest event that is still known.
-    #[must_use]
     pub fn first(&self) -> Seq {
         if self.is_empty() { Seq(0) } else { self.at(0).seq }
     }
 
     /// How many events are known.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.full.len() * CHUNK + self.open.events.len() - self.skipped
     }
 
     /// True when nothing happened yet.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
     /// The event with this number, when it is still known.
-    #[must_use]
     pub fn get(&self, seq: Seq) -> Option<&Event> {
         self.place_of(seq).map(|place| self.at(place))
     }
@@ -101,7 +96,6 @@ impl Trace {
     }
 
     /// The number of the first known event at or after `at`; one past the last when there is none.
-    #[must_use]
     pub fn first_at(&self, at: Time) -> Seq {
         let (mut low, mut high) = (0, self.len());
         while low < high {

@@ -35,7 +35,6 @@ pub enum Unit {
 
 impl Unit {
     /// Its name in lists.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Count => "count",

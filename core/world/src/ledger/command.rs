@@ -165,13 +165,11 @@ pub struct NodeRecord {
 
 impl NodeRecord {
     /// True when it can work.
-    #[must_use]
     pub fn serves(&self) -> bool {
         self.boot > 0 && !self.down && !self.removed
     }
 
     /// True when tasks and containers can be given to it.
-    #[must_use]
     pub fn accepts(&self) -> bool {
         self.serves() && !self.cordoned
     }

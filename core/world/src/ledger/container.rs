@@ -39,19 +39,16 @@ pub struct ContainerRecord {
 
 impl ContainerRecord {
     /// True unless it is to end for good.
-    #[must_use]
     pub fn is_wanted(&self) -> bool {
         self.stop.is_none_or(StopReason::comes_back)
     }
 
     /// True while it counts as ready.
-    #[must_use]
     pub fn is_ready(&self) -> bool {
         self.status == ContainerStatus::Ready && self.stop.is_none() && !self.lost
     }
 
     /// True while it holds what it needs of its node.
-    #[must_use]
     pub fn holds(&self) -> Option<NodeId> {
         self.node.filter(|_| !self.status.is_over())
     }
@@ -136,7 +133,6 @@ impl Containers {
     }
 
     /// A container; `None` when there never was one, or it is gone.
-    #[must_use]
     pub fn get(&self, container: ContainerId) -> Option<&ContainerRecord> {
         self.records.get(&container)
     }
@@ -147,31 +143,26 @@ impl Containers {
     }
 
     /// The number of the next container.
-    #[must_use]
     pub fn next(&self) -> ContainerId {
         ContainerId(self.created)
     }
 
     /// By service.
-    #[must_use]
     pub fn services(&self) -> &[ServiceRecord] {
         &self.services
     }
 
     /// True when everything is to be stopped.
-    #[must_use]
     pub fn is_down(&self) -> bool {
         self.down
     }
 
     /// How many bytes it takes to send a copy.
-    #[must_use]
     pub fn bytes(&self) -> u64 {
         (self.records.len() * 32 + self.services.len() * 12) as u64
     }
 
     /// How what a node tells stands to what is recorded.
-    #[must_use]
     pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> Standing {
         match self.records.get(&container) {
             Some(record) if record.attempt == attempt && record.node == Some(node) => match serial >= record.serial {
@@ -306,7 +297,6 @@ impl Containers {
 impl Ledger {
     /// The containers.
     #[inline]
-    #[must_use]
     pub fn containers(&self) -> &Containers {
         &self.containers
     }

@@ -133,7 +133,6 @@ pub enum ContainerCommand {
 
 impl ContainerCommand {
     /// The container that it is about.
-    #[must_use]
     pub fn container(&self) -> Option<ContainerId> {
         match *self {
             Self::Create { container, .. }
@@ -146,7 +145,6 @@ impl ContainerCommand {
     }
 
     /// The service that it is about, when it is about no container of it.
-    #[must_use]
     pub fn service(&self) -> Option<ServiceId> {
         match *self {
             Self::Create { service, .. }
@@ -160,7 +158,6 @@ impl ContainerCommand {
     }
 
     /// The node that it is about.
-    #[must_use]
     pub fn node(&self) -> Option<NodeId> {
         match *self {
             Self::Place { node, .. }
@@ -174,7 +171,6 @@ impl ContainerCommand {
     }
 
     /// True for what only an orchestrator decides.
-    #[must_use]
     pub fn is_decided(&self) -> bool {
         matches!(
             self,

@@ -19,7 +19,6 @@ impl ShardMap {
     pub const VACANT: NodeId = NodeId(u16::MAX);
 
     /// The slots of a shard; none for a shard that does not exist.
-    #[must_use]
     pub fn holders(&self, shard: u32) -> &[NodeId] {
         let first = shard as usize * self.replicas;
         self.slots.get(first..first + self.replicas).unwrap_or_default()
@@ -37,7 +36,6 @@ impl ShardMap {
 
 impl Ledger {
     /// The shard map; empty in a run without data.
-    #[must_use]
     pub fn shards(&self) -> &ShardMap {
         &self.shards
     }

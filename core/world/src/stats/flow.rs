@@ -107,13 +107,11 @@ impl Flow {
     }
 
     /// How many wait now.
-    #[must_use]
     pub fn waiting(&self) -> u64 {
         self.waiting.into()
     }
 
     /// How many run now.
-    #[must_use]
     pub fn running(&self) -> u64 {
         self.running.into()
     }
@@ -166,7 +164,6 @@ impl Flow {
     }
 
     /// Mean numbers of waiting and of running tasks from the start until `now`.
-    #[must_use]
     pub fn means(&self, now: Time) -> [f64; 2] {
         let mut flow = self.clone();
         flow.advance(now);
@@ -175,7 +172,6 @@ impl Flow {
     }
 
     /// The course of things until `now`.
-    #[must_use]
     pub fn series(&self, now: Time) -> Series {
         let mut flow = self.clone();
         flow.advance(now);

@@ -73,7 +73,6 @@ impl Tails {
     }
 
     /// The course of things until `now`, the open bucket last, and the distribution of all.
-    #[must_use]
     pub fn latency(&self, now: Time) -> Latency {
         let mut tails = self.clone();
         tails.close(now);

@@ -16,7 +16,6 @@ pub struct Gatherer {
 
 impl Gatherer {
     /// Begins with so many lines, and buckets of this width, which is above zero.
-    #[must_use]
     pub fn new(lines: usize, width: Duration, merge: fn(f32, f32) -> f32) -> Self {
         Self { trend: Trend { width, lines: vec![Vec::new(); lines] }, merge }
     }
@@ -31,7 +30,6 @@ impl Gatherer {
     }
 
     /// The buckets that are complete.
-    #[must_use]
     pub fn until(&self, now: Time) -> Trend {
         let mut copy = self.clone();
         let complete = copy.reach(now);

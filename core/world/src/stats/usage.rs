@@ -46,7 +46,6 @@ impl Default for Usage {
 impl Usage {
     /// Where the open bucket ends: the meters have to be read there.
     #[inline]
-    #[must_use]
     pub fn end(&self) -> Time {
         self.end
     }
@@ -68,7 +67,6 @@ impl Usage {
     }
 
     /// The share in use in each bucket until `now`, the open one last.
-    #[must_use]
     pub fn shares(&self, now: Time, read: impl Fn(Time) -> Meters) -> Vec<f32> {
         let mut usage = self.clone();
         usage.close(now, &read);

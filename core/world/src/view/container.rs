@@ -37,7 +37,6 @@ pub enum ContainerStatus {
 
 impl ContainerStatus {
     /// True when nothing more happens to it by itself.
-    #[must_use]
     pub fn is_over(self) -> bool {
         matches!(self, Self::Completed | Self::Failed)
     }

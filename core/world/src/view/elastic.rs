@@ -21,7 +21,6 @@ pub struct ElasticView {
 
 impl super::Metrics {
     /// The 99th percentile that stands beside the bill: of the clients' answers where clients wait, else of the turnaround.
-    #[must_use]
     pub fn p99(&self) -> Option<f64> {
         let answers = self.clients().filter(|clients| clients.answered > 0).map(|clients| clients.latency.p99);
         answers.or((self.all.tasks > 0).then_some(self.all.turnaround.p99))

@@ -16,31 +16,26 @@ pub struct GangView {
 
 impl GangView {
     /// The job's place in the scenario.
-    #[must_use]
     pub fn job(&self) -> usize {
         self.job
     }
 
     /// How many tasks have to start together.
-    #[must_use]
     pub fn members(&self) -> usize {
         self.members
     }
 
     /// What each of them needs: processors, memory, disk.
-    #[must_use]
     pub fn demand(&self) -> [f64; 3] {
         self.demand
     }
 
     /// A node for each member that room is held for.
-    #[must_use]
     pub fn holds(&self) -> &[NodeId] {
         &self.holds
     }
 
     /// When its reservation begins. Only one job has one, and only with backfilling.
-    #[must_use]
     pub fn reservation(&self) -> Option<Time> {
         self.reservation
     }

@@ -14,25 +14,21 @@ pub struct JobTask {
 
 impl JobTask {
     /// Which task.
-    #[must_use]
     pub fn id(self) -> TaskId {
         self.id
     }
 
     /// The places of its job in the scenario, of its stage in the job, and its own in the stage. A copy has its original's.
-    #[must_use]
     pub fn place(self) -> [usize; 3] {
         self.place
     }
 
     /// True for a speculative copy.
-    #[must_use]
     pub fn is_copy(self) -> bool {
         self.is_copy
     }
 
     /// Its work over what the scheduler expects: more than 1 for a straggler.
-    #[must_use]
     pub fn slowdown(self) -> f64 {
         self.slowdown
     }

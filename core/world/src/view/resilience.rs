@@ -36,19 +36,16 @@ pub struct ResilienceView {
 
 impl super::Metrics {
     /// What the clients saw, where they wait for answers.
-    #[must_use]
     pub fn clients(&self) -> Option<&ClientFigures> {
         self.resilience.as_ref()?.clients.as_ref()
     }
 
     /// The figures of a detector of the family.
-    #[must_use]
     pub fn detector(&self) -> Option<&DetectorFigures> {
         self.resilience.as_ref()?.detector.as_ref()
     }
 
     /// Those of a redundant service.
-    #[must_use]
     pub fn availability(&self) -> Option<&AvailabilityFigures> {
         self.resilience.as_ref()?.availability.as_ref()
     }
@@ -105,7 +102,6 @@ pub struct ClientFigures {
 
 impl ClientFigures {
     /// True when none of the last five seconds was one of outage.
-    #[must_use]
     pub fn has_recovered(&self) -> bool {
         self.outage == 0.0 || self.calm >= 5.0
     }
@@ -217,7 +213,6 @@ pub struct HealingFigures {
 
 impl HealingFigures {
     /// Each with its name.
-    #[must_use]
     pub fn named(&self) -> [(&'static str, u64); 9] {
         [
             ("restarts", self.restarts),

@@ -17,37 +17,31 @@ pub struct ScalingTurn {
 
 impl ScalingTurn {
     /// When it measured.
-    #[must_use]
     pub fn at(&self) -> Time {
         self.at
     }
 
     /// How many containers it counted, and the metric for each, in the unit of the target.
-    #[must_use]
     pub fn measured(&self) -> (u32, f64) {
         self.measured
     }
 
     /// The containers that the metric asks for, after the tolerance and the allowance for containers without metrics.
-    #[must_use]
     pub fn by_metric(&self) -> u32 {
         self.by_metric
     }
 
     /// The largest of what metric, forecast and schedule ask for, and which of them does.
-    #[must_use]
     pub fn recommended(&self) -> (u32, ScaleBasis) {
         self.recommended
     }
 
     /// The number of containers before and after.
-    #[must_use]
     pub fn replicas(&self) -> (u16, u16) {
         self.replicas
     }
 
     /// What kept it from following the recommendation.
-    #[must_use]
     pub fn limit(&self) -> Option<ScaleLimit> {
         self.limit
     }

@@ -46,7 +46,6 @@ fn gather(group: &mut Option<Group>, cause: Cause, since: Time, task: TaskId) {
 
 impl World {
     /// What is left undone at this moment, and why.
-    #[must_use]
     #[inline(never)]
     pub fn progress(&self) -> Progress {
         Progress {
@@ -58,13 +57,11 @@ impl World {
     }
 
     /// [`Progress::cancelled`] alone, in constant time.
-    #[must_use]
     pub fn cancelled(&self) -> u64 {
         self.counts.cancelled
     }
 
     /// [`Progress::unavailable_us`] alone, in constant time.
-    #[must_use]
     pub fn unavailable(&self) -> Duration {
         Duration(self.plane.as_ref().map_or(0, |_| self.now.0 - self.counts.available.until(self.now).0))
     }

@@ -55,7 +55,6 @@ impl Choice {
 
 impl World {
     /// The error of a script at which the run has stopped for good. Its figures are then those of an unfinished run.
-    #[must_use]
     pub fn script_fault(&self) -> Option<&Halt> {
         self.scripts.as_ref()?.halt.as_ref()
     }
@@ -69,13 +68,11 @@ impl World {
     }
 
     /// The first 1,000 lines that scripts have written with `print` and `debug`. They are no part of the trace.
-    #[must_use]
     pub fn script_output(&self) -> &[Printed] {
         self.scripts.as_ref().map_or(&[], |scripts| &scripts.printed[..scripts.printed.len().min(PRINTED_MAX)])
     }
 
     /// True when scripts have written more than [`World::script_output`] keeps.
-    #[must_use]
     pub fn is_script_output_cut(&self) -> bool {
         self.scripts.as_ref().is_some_and(|scripts| scripts.printed.len() > PRINTED_MAX)
     }
@@ -115,7 +112,6 @@ impl World {
 
     /// The present values of the names of a role, as a script would write them: those of the task that is next or else runs, of the
     /// first node, and of the first autoscaler's last look. A name without a value is left out.
-    #[must_use]
     pub fn script_values(&self, role: Role) -> Vec<(&'static str, String)> {
         let script = self
             .regime

@@ -12,7 +12,6 @@ const HEADER: usize = 32;
 const FRAME_HEADER: usize = 24;
 
 /// True for the start of a write-ahead log.
-#[must_use]
 pub fn is_log(head: &[u8]) -> bool {
     u32_at(head, 0).is_ok_and(|magic| magic & !1 == MAGIC)
 }

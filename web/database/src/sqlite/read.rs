@@ -12,7 +12,6 @@ use std::collections::{BTreeMap, BTreeSet};
 const DEPTH_MAX: usize = 20;
 
 /// True for the start of a database.
-#[must_use]
 pub fn is_database(head: &[u8]) -> bool {
     head.starts_with(MAGIC)
 }

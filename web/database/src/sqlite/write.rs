@@ -59,7 +59,6 @@ impl Writer {
     }
 
     /// The file, with `PRAGMA application_id` and `PRAGMA user_version`; `None` from 1 GiB on.
-    #[must_use]
     pub fn finish(mut self, (application, version): (i32, i32)) -> Option<Vec<u8>> {
         const SCHEMA_COOKIE: usize = 40;
         const SCHEMA_FORMAT: usize = 44;

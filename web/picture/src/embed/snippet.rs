@@ -38,7 +38,6 @@ impl Form {
     pub const ALL: [Self; 3] = [Self::Element, Self::Frame, Self::Picture];
 
     /// Its name.
-    #[must_use]
     pub fn key(self) -> &'static str {
         match self {
             Self::Element => "element",
@@ -71,7 +70,6 @@ pub struct Snippet<'a> {
 
 impl Snippet<'_> {
     /// The markup.
-    #[must_use]
     pub fn markup(&self) -> String {
         match self.form {
             Form::Element => self.element(),
@@ -81,7 +79,6 @@ impl Snippet<'_> {
     }
 
     /// The address of the frame. What is asked for stands after its `#`: no server sees it, and no server's limit cuts it.
-    #[must_use]
     pub fn address(&self) -> String {
         format!("{}embed/#{}", self.site, self.wanted.query())
     }
@@ -125,7 +122,6 @@ impl Snippet<'_> {
 }
 
 /// A picture as an address that holds it.
-#[must_use]
 pub fn inline(svg: &str) -> String {
     format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg))
 }
@@ -141,7 +137,6 @@ fn tag(name: &str, attributes: &[(&str, &str)]) -> String {
 
 /// A text as the value of an attribute between quotes. Lines are kept, but not broken: editors of other pages reflow what
 /// they are given.
-#[must_use]
 pub fn attribute_value(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {

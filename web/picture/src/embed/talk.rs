@@ -57,7 +57,6 @@ pub fn order(verb: &str, with: &str) -> Result<Order, String> {
 }
 
 /// How things are, as JSON.
-#[must_use]
 pub fn state(session: &Session, playing: bool) -> String {
     let view = serde_json::to_value(session.view()).unwrap_or_default();
     serde_json::json!({
@@ -71,7 +70,6 @@ pub fn state(session: &Session, playing: bool) -> String {
 
 /// The lines of the events from `from` on that have happened, the newest of them where there are too many; and the number
 /// of the next.
-#[must_use]
 pub fn events(session: &Session, from: Seq) -> (String, Seq) {
     let next = session.world().next_seq();
     let first = Seq(from.0.max(next.0.saturating_sub(TOLD)));

@@ -50,7 +50,6 @@ impl Chip {
     }
 
     /// What can be seen of `task` now.
-    #[must_use]
     pub fn of(task: &TaskView, now: Time) -> Self {
         let waited = now.since(task.since).0 / task.work.0.max(1);
         let age = if waited >= 6 { 2 } else { u8::from(waited >= 2) };
@@ -69,7 +68,6 @@ pub struct Crate {
 }
 
 /// How a container is drawn: its class in style sheets.
-#[must_use]
 pub fn crate_class(status: ContainerStatus) -> &'static str {
     match status {
         ContainerStatus::Pending | ContainerStatus::Placed | ContainerStatus::Pulling => "coming",
@@ -123,7 +121,6 @@ fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
 
 impl Face {
     /// What can be seen of `worker` now.
-    #[must_use]
     pub fn of(worker: &WorkerView, view: &View, room: Room, cut: Option<String>) -> Self {
         let now = view.now;
         let own = view.containers.iter().filter(|container| container.node == Some(worker.id));

@@ -18,7 +18,6 @@ const INSIDE: f64 = 20.0;
 pub type Line = [f64; 4];
 
 /// For each control node the first of those that it hears and is heard by, directly or through others.
-#[must_use]
 pub fn groups(view: &View) -> Vec<usize> {
     let nodes = &view.control;
     let cut = |from: usize, to: usize| {
@@ -40,7 +39,6 @@ pub fn groups(view: &View) -> Vec<usize> {
 
 /// Lines between neighbours of different groups: straight through where there are two places to cut, and from each place
 /// towards the middle where there are more.
-#[must_use]
 pub fn rifts(groups: &[usize]) -> Vec<Line> {
     let count = groups.len();
     let at = |place: usize, radius: f64| {
@@ -65,7 +63,6 @@ pub fn rifts(groups: &[usize]) -> Vec<Line> {
 }
 
 /// What of a line lies outside the middle, which belongs to its words.
-#[must_use]
 pub fn spared([x1, y1, x2, y2]: Line) -> Vec<Line> {
     let (dx, dy) = (x2 - x1, y2 - y1);
     let long = (dx * dx + dy * dy).sqrt().max(1e-9);
@@ -92,13 +89,11 @@ pub fn spared([x1, y1, x2, y2]: Line) -> Vec<Line> {
 }
 
 /// The middle of a line, and the angle in degrees at which it runs.
-#[must_use]
 pub fn arrow([x1, y1, x2, y2]: Line) -> (f64, f64, f64) {
     ((x1 + x2) / 2.0, (y1 + y2) / 2.0, libm::atan2(y2 - y1, x2 - x1) * 360.0 / TAU)
 }
 
 /// For every other site, the control nodes that they do not reach, or that do not reach them.
-#[must_use]
 pub fn unreachable(view: &View) -> BTreeMap<Site, BTreeSet<ReplicaId>> {
     let mut unreachable: BTreeMap<Site, BTreeSet<ReplicaId>> = BTreeMap::new();
     for way in &view.cuts {

@@ -24,7 +24,6 @@ pub struct Window {
 
 impl Window {
     /// The whole timeline, or as much around now as holds a readable number of bars.
-    #[must_use]
     pub fn of(now: Time, reach: Time, bars: usize) -> Self {
         if bars <= BARS {
             return Self { from: Time::ZERO, to: reach };
@@ -36,13 +35,11 @@ impl Window {
     }
 
     /// True for a bar of which some part lies in it.
-    #[must_use]
     pub fn shows(&self, span: &Span) -> bool {
         span.start < self.to && span.end.is_none_or(|end| end > self.from)
     }
 
     /// A moment's place, in percent of the chart's width.
-    #[must_use]
     pub fn percent(&self, at: Time) -> f64 {
         let at = at.max(self.from).min(self.to);
         at.since(self.from).0 as f64 / self.to.since(self.from).0.max(1) as f64 * 100.0

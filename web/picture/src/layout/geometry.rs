@@ -28,13 +28,11 @@ pub struct Rect {
 
 impl Rect {
     /// The middle.
-    #[must_use]
     pub fn middle(&self) -> Point {
         Point { x: self.x + self.width / 2.0, y: self.y + self.height / 2.0 }
     }
 
     /// Where the line from the middle to `to` leaves the box.
-    #[must_use]
     pub fn rim(&self, to: Point) -> Point {
         let from = self.middle();
         let (dx, dy) = (to.x - from.x, to.y - from.y);
@@ -44,7 +42,6 @@ impl Rect {
     }
 
     /// The same for a disc that fills the box.
-    #[must_use]
     pub fn disc_rim(&self, to: Point) -> Point {
         let from = self.middle();
         let (dx, dy) = (to.x - from.x, to.y - from.y);
@@ -63,14 +60,12 @@ pub struct Track {
 
 impl Track {
     /// Through these points, in order.
-    #[must_use]
     pub fn new(points: Vec<Point>) -> Self {
         let length = points.windows(2).map(|pair| distance(pair[0], pair[1])).sum();
         Self { points, length }
     }
 
     /// The point at `share` of the way, 0 to 1.
-    #[must_use]
     pub fn at(&self, share: f64) -> Point {
         let mut left = share.clamp(0.0, 1.0) * self.length;
         for pair in self.points.windows(2) {
@@ -95,7 +90,6 @@ impl Track {
     }
 
     /// The track as the data of an SVG path.
-    #[must_use]
     pub fn path(&self) -> String {
         let mut data = String::new();
         for (place, point) in self.points.iter().enumerate() {
@@ -107,7 +101,6 @@ impl Track {
 }
 
 /// From one box straight to another, rim to rim. `disc` is true where the second is drawn as a disc.
-#[must_use]
 pub fn straight(from: Rect, to: Rect) -> Track {
     let (start, end) = (from.rim(to.middle()), to.disc_rim(from.middle()));
     Track::new(vec![start, end])
@@ -117,7 +110,6 @@ pub fn straight(from: Rect, to: Rect) -> Track {
 const SIDE: f64 = 3.5;
 
 /// Between two discs, on the right-hand side of the straight line.
-#[must_use]
 pub fn chord(from: Rect, to: Rect) -> Track {
     let (start, end) = (from.disc_rim(to.middle()), to.disc_rim(from.middle()));
     let far = distance(start, end).max(1e-9);
@@ -127,7 +119,6 @@ pub fn chord(from: Rect, to: Rect) -> Track {
 
 /// From a client to the gateway. Clients that stand in a column above it have a siding beside them, so that messages do
 /// not run over names; others go straight, rim to rim.
-#[must_use]
 pub fn feeder(client: Rect, gateway: Rect, in_column: bool) -> Track {
     let siding = client.x - 8.0;
     let above = client.y + client.height <= gateway.y;
@@ -147,7 +138,6 @@ const INSET: f64 = 16.0;
 
 /// From the control disc to a worker's card in `grid`: out to the grid's edge, along the gap above the card's row, and
 /// down onto the card's rim. `gap` is the space between rows.
-#[must_use]
 pub fn spur(control: Rect, grid: Rect, card: Rect, gap: f64) -> Track {
     let rail = card.y - gap / 2.0;
     let door = Point { x: card.x + INSET, y: card.y };

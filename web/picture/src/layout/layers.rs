@@ -83,7 +83,6 @@ pub struct Layers {
 
 impl Layers {
     /// Lays out things.
-    #[must_use]
     pub fn of(items: &[Item], sizes: Sizes) -> Self {
         let slots = slots(items, sizes.rows);
         let loose = items.iter().all(|item| item.needs.is_empty());
@@ -122,7 +121,6 @@ impl Layers {
     }
 
     /// How many boxes and lanes there would be.
-    #[must_use]
     pub fn slots(items: &[Item]) -> usize {
         let lanes = |item: &Item| {
             let passed = |from: &usize| item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1);
@@ -132,7 +130,6 @@ impl Layers {
     }
 
     /// The corner of a box.
-    #[must_use]
     pub fn place(&self, item: usize) -> Option<Place> {
         self.places.get(item).copied()
     }
@@ -143,7 +140,6 @@ impl Layers {
     }
 
     /// Those left and right of one, above and below it.
-    #[must_use]
     pub fn neighbours(&self, item: usize) -> [Option<usize>; 4] {
         let number = self.layers.iter().position(|layer| layer.contains(&item));
         let Some((number, here)) = number.zip(self.place(item)) else { return [None; 4] };
@@ -282,7 +278,6 @@ fn path(points: &[(u32, u32)], sizes: Sizes) -> String {
 }
 
 /// A name cut to so many characters.
-#[must_use]
 pub fn fitted(name: &str, most: usize) -> String {
     match name.chars().nth(most) {
         Some(_) => name.chars().take(most - 1).chain(['…']).collect(),

@@ -26,7 +26,6 @@ pub struct Plan {
 
 impl Plan {
     /// The largest squares that fit, the workers of a region together, region under region.
-    #[must_use]
     pub fn of<'a>(workers: impl Iterator<Item = (NodeId, RegionId, &'a str)>, width: f64, height: f64) -> Self {
         let workers: Vec<_> = workers.collect();
         let mut regions: Vec<(RegionId, &str, Vec<usize>)> = Vec::new();
@@ -64,20 +63,17 @@ impl Plan {
     }
 
     /// The worker at a point.
-    #[must_use]
     pub fn at(&self, x: f64, y: f64) -> Option<NodeId> {
         let inside = |tile: &&Tile| x >= tile.x && y >= tile.y && x < tile.x + tile.size && y < tile.y + tile.size;
         self.tiles.iter().find(inside).map(|tile| tile.id)
     }
 
     /// The tile of a worker.
-    #[must_use]
     pub fn tile(&self, id: NodeId) -> Option<&Tile> {
         self.tiles.iter().find(|tile| tile.id == id)
     }
 
     /// The tile so many columns and rows away; the first one from nowhere.
-    #[must_use]
     pub fn beside(&self, here: Option<NodeId>, columns: i64, rows: i64) -> Option<NodeId> {
         let Some(here) = here.and_then(|id| self.tile(id)) else { return self.tiles.first().map(|tile| tile.id) };
         let (x, y) = (here.x + columns as f64 * here.size, here.y + rows as f64 * here.size);
@@ -110,7 +106,6 @@ impl Heat {
     pub const ALL: [Self; 5] = [Self::Down, Self::Idle, Self::Busy, Self::Warm, Self::Hot];
 
     /// Its class in style sheets, for the legend.
-    #[must_use]
     pub fn class(self) -> &'static str {
         match self {
             Self::Down => "down",
@@ -122,7 +117,6 @@ impl Heat {
     }
 
     /// How warm this worker is.
-    #[must_use]
     pub fn of(worker: &WorkerView) -> Self {
         let waiting = worker.queue.length as f64 / worker.capacity[0].max(1.0);
         match () {

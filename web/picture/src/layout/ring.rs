@@ -17,7 +17,6 @@ const TERM_COLOURS: u64 = 6;
 pub const CROWN: &str = "M29 13l2.2 9h17.6l2.2-9-6 4.6L40 9.5l-5 8.1z";
 
 /// The class that gives a term its colour.
-#[must_use]
 pub fn term_class(term: u64) -> String {
     match term {
         0 => "t-none".to_owned(),

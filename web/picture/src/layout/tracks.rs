@@ -23,7 +23,6 @@ pub struct Plan {
 
 impl Plan {
     /// The track of messages from one place to another; none where nothing stands.
-    #[must_use]
     pub fn track(&self, from: Site, to: Site) -> Option<Track> {
         let at = |site: Site| {
             self.places.get(&site).copied().or_else(|| matches!(site, Site::Control(_)).then_some(self.hub))
@@ -42,7 +41,6 @@ impl Plan {
     }
 
     /// The rails that are always there: from the clients to the gateway, on to the control plane, and to each worker.
-    #[must_use]
     pub fn rails(&self) -> String {
         let Plan { hub, grid, ref places, .. } = *self;
         let gateway = places.get(&Site::Gateway);

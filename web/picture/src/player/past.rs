@@ -46,7 +46,6 @@ impl Player {
     }
 
     /// Which run this is: see [`Moment::run`].
-    #[must_use]
     pub fn run(&self) -> u32 {
         self.run
     }

@@ -51,7 +51,6 @@ impl Player {
     }
 
     /// The moment that is shown or sought; [`Time::NEVER`] at the regular end of the run.
-    #[must_use]
     pub fn destination(&self) -> Time {
         let session = self.session.borrow();
         let has_ended = session.is_over() && session.world().script_fault().is_none();

@@ -25,14 +25,12 @@ impl Edit {
     }
 
     /// The new source.
-    #[must_use]
     pub fn applied(&self, source: &str) -> String {
         [&source[..self.range.start], &self.text, &source[self.range.end..]].concat()
     }
 }
 
 /// The edit of a key as [`crate::verbs`] spells it; `None` where the text field's own is right.
-#[must_use]
 pub fn of_key(key: &str, source: &str, selection: Range<usize>) -> Option<Edit> {
     let start = source[..selection.start].rfind('\n').map_or(0, |end| end + 1);
     let before = &source[start..selection.start];
@@ -74,7 +72,6 @@ fn outdented(line: &str) -> &str {
 }
 
 /// What a fault points at: the word that it wants to fix, nearest to its column, or else the word or sign at its column.
-#[must_use]
 pub fn culprit(source: &str, fault: &Fault) -> Option<Range<usize>> {
     let number = (fault.line as usize).checked_sub(1)?;
     let start: usize = source.split('\n').take(number).map(|line| line.len() + 1).sum();
@@ -97,13 +94,11 @@ pub fn culprit(source: &str, fault: &Fault) -> Option<Range<usize>> {
 }
 
 /// The edit that a fault proposes; `None` when it has none, or its word is no longer there.
-#[must_use]
 pub fn fix(source: &str, fault: &Fault) -> Option<Edit> {
     Some(Edit::typed(culprit(source, fault)?, fault.fix.as_ref()?.1.clone()))
 }
 
 /// The byte offset of an offset in UTF-16 code units.
-#[must_use]
 pub fn to_bytes(source: &str, units: u32) -> usize {
     let mut passed = 0;
     let found = source.char_indices().find(|(_, character)| {
@@ -114,7 +109,6 @@ pub fn to_bytes(source: &str, units: u32) -> usize {
 }
 
 /// The offset in UTF-16 code units of a byte offset.
-#[must_use]
 pub fn to_units(source: &str, bytes: usize) -> u32 {
     source[..bytes].encode_utf16().count() as u32
 }

@@ -110,7 +110,6 @@ const REPLICAS: &[Measure] = &[
 
 impl Measure {
     /// Its name in `expect` for this scenario.
-    #[must_use]
     pub fn metric_in(&self, scenario: &Scenario) -> String {
         let scaled = scenario.autoscale.as_ref().and_then(|autoscale| autoscale.services.first());
         self.metric.replace('*', scaled.map_or("", |scaled| &scaled.service))
@@ -118,7 +117,6 @@ impl Measure {
 }
 
 /// The figures by which the policies of a role are compared.
-#[must_use]
 pub fn measures(role: Role) -> &'static [Measure] {
     match role {
         Role::Queue | Role::Place => WAITS,
@@ -130,7 +128,6 @@ pub fn measures(role: Role) -> &'static [Measure] {
 
 /// The keys of a role's rivals: the plainest first, then the one that the verdict compares with. Autoscalers have no table: the
 /// empty key stands for the rules in the scenario.
-#[must_use]
 pub fn keys(role: Role) -> &'static [&'static str] {
     match role {
         Role::Queue => &["fcfs", "sjf", "srtf"],
@@ -142,7 +139,6 @@ pub fn keys(role: Role) -> &'static [&'static str] {
 }
 
 /// Policies with a built-in one in the place of a role's script.
-#[must_use]
 pub fn under(policies: &Policies, role: Role, key: &str) -> Option<Policies> {
     let mut written = serde_json::to_value(policies).ok()?;
     let fields = written.as_object_mut()?;
@@ -153,7 +149,6 @@ pub fn under(policies: &Policies, role: Role, key: &str) -> Option<Policies> {
 
 impl Who {
     /// Its name.
-    #[must_use]
     pub fn name(self, role: Role, lang: Lang) -> &'static str {
         match (self, role) {
             (Self::Own, _) => lang.say(Text::ScriptYours),
@@ -179,7 +174,6 @@ pub struct Rivals {
 
 impl Rivals {
     /// Begins a comparison. Rows of an `earlier` one are kept where their scenario is the same, so an edit costs 1 run.
-    #[must_use]
     pub fn new(scenario: &Scenario, role: Role, earlier: Option<&Self>) -> Self {
         let known = |who: Who, scenario: &Scenario| {
             let rows = &earlier.filter(|earlier| earlier.role == role)?.rows;

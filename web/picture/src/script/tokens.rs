@@ -30,7 +30,6 @@ const KEYWORDS: &str =
     "fn let const if else switch for in while loop do until break continue return throw try catch this";
 
 /// The tokens of each line.
-#[must_use]
 pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
     let (mut lines, mut line, mut rest) = (Vec::new(), Vec::new(), source);
     while let Some(first) = rest.chars().next() {
@@ -48,7 +47,6 @@ pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
 }
 
 /// Whether a character can be part of a name.
-#[must_use]
 pub fn is_word(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }

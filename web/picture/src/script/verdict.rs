@@ -8,7 +8,6 @@ use switchyard::exercise::Judged;
 use switchyard::race::{Work, shortfalls};
 
 /// A value as it is shown. Values that look the same count as equal.
-#[must_use]
 pub fn shown(measure: &Measure, value: f64) -> String {
     match value {
         _ if !measure.is_time => short(value, 2),
@@ -18,7 +17,6 @@ pub fn shown(measure: &Measure, value: f64) -> String {
 }
 
 /// What a test of an exercise found, and what it requires.
-#[must_use]
 pub fn judgement(lang: Lang, judged: &Judged) -> String {
     if let Some(fault) = &judged.fault {
         return fault_sentence(lang, fault);
@@ -41,7 +39,6 @@ pub fn judgement(lang: Lang, judged: &Judged) -> String {
 
 impl Row {
     /// Its value of the measure at a place.
-    #[must_use]
     pub fn value(&self, place: usize) -> Option<f64> {
         let Some(Outcome::Done { values, .. }) = &self.outcome else { return None };
         *values.get(place)?
@@ -55,14 +52,12 @@ impl Row {
 
 impl Rivals {
     /// The work of a row that leaves far more undone than another. Its times are of the rest only, so it cannot win.
-    #[must_use]
     pub fn shortfall(&self, row: &Row) -> Option<Work> {
         let all: Vec<_> = [row.work()?].into_iter().chain(self.rows.iter().filter_map(Row::work)).collect();
         shortfalls(&all)[0]
     }
 
     /// Whether a row has the best value of a measure, and some row a worse one.
-    #[must_use]
     pub fn is_best(&self, row: &Row, place: usize) -> bool {
         let text = |value| shown(&measures(self.role)[place], value);
         let sound = |row: &Row| row.value(place).filter(|_| self.shortfall(row).is_none());
@@ -72,7 +67,6 @@ impl Rivals {
     }
 
     /// How the script does, in a sentence; `None` until that is known.
-    #[must_use]
     pub fn verdict(&self, lang: Lang) -> Option<String> {
         let own = self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
         match &own.outcome {

@@ -42,7 +42,6 @@ impl Data {
     pub const ALL: [Self; 6] = [Self::Events, Self::Tasks, Self::Bars, Self::Metrics, Self::Shiviz, Self::Database];
 
     /// The end of its file's name.
-    #[must_use]
     pub fn ending(self) -> &'static str {
         match self {
             Self::Events => "ndjson",
@@ -55,7 +54,6 @@ impl Data {
     }
 
     /// What it is called.
-    #[must_use]
     pub fn label(self) -> Text {
         match self {
             Self::Events => Text::DataEvents,

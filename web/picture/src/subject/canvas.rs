@@ -18,7 +18,6 @@ pub struct Canvas<'a> {
 
 impl<'a> Canvas<'a> {
     /// A canvas of this width and height, each at least what the smallest layout needs.
-    #[must_use]
     pub fn new(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
         Self { frame, lang, area: Area::new(0.0, 0.0, width.max(288.0), height.max(220.0)) }
     }
@@ -59,7 +58,6 @@ pub enum Touch {
 
 impl Touch {
     /// Reads the attribute `data-touch`.
-    #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         let (kind, number) = word.split_once('-')?;
         Some(match kind {

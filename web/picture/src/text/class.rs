@@ -80,7 +80,6 @@ const LINES: &[(&str, &str)] = &[
 const ALIKE: [&str; 5] = ["A", "B", "C", "nice-5", "nice-0"];
 
 /// A class of the scenario with this title, as this language names it.
-#[must_use]
 pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
     if lang == Lang::Zh { chinese(title, name).unwrap_or(name) } else { name }
 }

@@ -223,7 +223,6 @@ const LINES: &[Line] = &[
 ];
 
 /// What the word under which `label` stands means, in one line; `None` for a label that explains itself.
-#[must_use]
 pub fn meaning(lang: Lang, label: Text) -> Option<&'static str> {
     let line = LINES.iter().find(|line| line.0.contains(&label))?;
     Some(if lang == Lang::Zh { line.2 } else { line.1 })

@@ -9,7 +9,6 @@ mod chinese;
 use super::{Lang, pseudo};
 
 /// The headline of the built-in scenario with this key.
-#[must_use]
 pub fn scenario_headline(lang: Lang, key: &str) -> Option<&'static str> {
     match lang {
         Lang::En => english::of(key).map(pseudo::shown),

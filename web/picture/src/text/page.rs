@@ -15,14 +15,12 @@ macro_rules! catalogue {
             pub const ALL: &'static [Self] = &[$($(Self::$key,)*)*];
 
             /// Its English.
-            #[must_use]
             pub fn english(self) -> &'static str {
                 const TABLE: &[&str] = &[$($($english,)*)*];
                 TABLE[self as usize]
             }
 
             /// Its Chinese.
-            #[must_use]
             pub fn chinese(self) -> &'static str {
                 const TABLE: &[&str] = &[$($($chinese,)*)*];
                 TABLE[self as usize]

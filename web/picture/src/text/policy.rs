@@ -388,31 +388,26 @@ const PARAMS: &[Line] = &[
 ];
 
 /// The policy's name in this language.
-#[must_use]
 pub fn policy_name<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
     chinese::<F>(lang, entry.key).map_or_else(|| pseudo::shown(entry.name), |line| line.1)
 }
 
 /// The name of the policy with this key; empty where the family has none.
-#[must_use]
 pub fn name_of_key<F: Family>(lang: Lang, key: &str) -> &'static str {
     F::entry_of(key).map_or("", |entry| policy_name::<F>(lang, entry))
 }
 
 /// The policy's one sentence in this language.
-#[must_use]
 pub fn policy_summary<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
     chinese::<F>(lang, entry.key).map_or_else(|| pseudo::shown(entry.summary), |line| line.2)
 }
 
 /// What a parameter is called in this language; English is how scenarios spell it.
-#[must_use]
 pub fn param_name(lang: Lang, policy: &str, param: &'static Param) -> String {
     param_line(lang, policy, param).map_or_else(|| param.key.replace('_', " "), |line| line.1.to_owned())
 }
 
 /// What a parameter does, in this language.
-#[must_use]
 pub fn param_help(lang: Lang, policy: &str, param: &'static Param) -> &'static str {
     param_line(lang, policy, param).map_or_else(|| pseudo::shown(param.help), |line| line.2)
 }

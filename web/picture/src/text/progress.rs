@@ -5,7 +5,6 @@ use crate::numbers::stamp;
 use switchyard::progress::{Cause, Unfinished};
 
 /// How many tasks are unfinished, since when, and why.
-#[must_use]
 pub fn unfinished_sentence(lang: Lang, unfinished: &Unfinished) -> String {
     let Unfinished { tasks, stuck, .. } = *unfinished;
     let since = stamp(unfinished.since);

@@ -212,7 +212,6 @@ const REASONS: &[(&str, &str)] = &[
 ];
 
 /// A phrase of a profile, or a role, in this language.
-#[must_use]
 pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
     match lang {
         Lang::En => pseudo::shown(english),
@@ -221,7 +220,6 @@ pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
 }
 
 /// The sentence of a protocol's reason, with the names of its fields in braces.
-#[must_use]
 pub fn reason_sentence(lang: Lang, protocol: &str, reason: &str) -> Option<&'static str> {
     let chinese = REASONS.iter().find(|line| lang == Lang::Zh && line.0.split_once('/') == Some((protocol, reason)));
     Some(chinese.or(profile(protocol)?.reasons.iter().find(|line| line.0 == reason))?.1)

@@ -23,7 +23,6 @@ pub fn begin(tag: &str) {
 }
 
 /// The text, or its longer twin while this language is on.
-#[must_use]
 pub fn shown(text: &'static str) -> &'static str {
     if ON.load(Ordering::Relaxed) { kept(text) } else { text }
 }

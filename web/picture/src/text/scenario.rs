@@ -754,20 +754,17 @@ const GROUP_OF: [(&str, Text); COUNT] = {
 };
 
 /// The group of the scenario with this key; the first for one that is not listed.
-#[must_use]
 pub fn scenario_group(key: &str) -> Text {
     static TABLE: [(&str, Text); COUNT] = GROUP_OF;
     TABLE.iter().find(|line| line.0 == key).map_or(GROUPS[0], |line| line.1)
 }
 
 /// Its title in Chinese, when that is the language.
-#[must_use]
 pub fn scenario_title(lang: Lang, key: &str) -> Option<&'static str> {
     if lang == Lang::Zh { line(key).map(|line| line.2) } else { None }
 }
 
 /// Its summary, where the site shows another than the one in its file: in Chinese always.
-#[must_use]
 pub fn scenario_summary(lang: Lang, key: &str) -> Option<&'static str> {
     if lang == Lang::Zh { line(key).map(|line| line.3) } else { reworded::of(key) }
 }

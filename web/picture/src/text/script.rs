@@ -68,13 +68,11 @@ const EXAMPLES: &[(&str, &str)] = &[
 ];
 
 /// What a name of a script is, in this language.
-#[must_use]
 pub fn name_help(lang: Lang, name: &Name) -> &'static str {
     found(lang, NAMES, name.name).unwrap_or_else(|| pseudo::shown(name.help))
 }
 
 /// The title of an example in this language.
-#[must_use]
 pub fn example_title(lang: Lang, example: &Example) -> &'static str {
     found(lang, EXAMPLES, example.key).unwrap_or_else(|| pseudo::shown(example.title))
 }

@@ -6,7 +6,6 @@ use switchyard::heal::Remedy;
 use switchyard::trace::{Adjustment, Incident, JobEvent, Retirement};
 
 /// Its mark on the timeline, if it is news.
-#[must_use]
 pub fn of_incident(incident: &Incident) -> Option<Mark> {
     match incident {
         Incident::CircuitChanged { state: Circuit::Open, .. }

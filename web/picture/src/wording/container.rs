@@ -9,7 +9,6 @@ use switchyard::trace::{Displaced, EventKind, Exit, MessageKind, StopReason, Ver
 use switchyard::view::ContainerStatus;
 
 /// The sentence of an event about containers; `None` for all others.
-#[must_use]
 pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
     let name = |id: ContainerId| frame.container_name(id);
     let node = |id: NodeId| frame.node_name(id);
@@ -98,7 +97,6 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
 }
 
 /// The reason for stopping a container.
-#[must_use]
 pub fn stop_text(reason: StopReason) -> Text {
     match reason {
         StopReason::Scaled => Text::StopScaled,
@@ -111,7 +109,6 @@ pub fn stop_text(reason: StopReason) -> Text {
 }
 
 /// A container's status.
-#[must_use]
 pub fn status_text(status: ContainerStatus) -> Text {
     match status {
         ContainerStatus::Pending => Text::CsPending,
@@ -129,7 +126,6 @@ pub fn status_text(status: ContainerStatus) -> Text {
 }
 
 /// The filters' verdict on a node.
-#[must_use]
 pub fn verdict_text(verdict: Verdict) -> Text {
     match verdict {
         Verdict::Chosen | Verdict::Passed => Text::Chosen,
@@ -149,7 +145,6 @@ pub fn verdict_text(verdict: Verdict) -> Text {
 }
 
 /// The service that an event is about.
-#[must_use]
 pub fn service_of(kind: &EventKind) -> Option<ServiceId> {
     match *kind {
         EventKind::ServiceScaled { service, .. }

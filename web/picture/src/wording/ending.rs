@@ -17,7 +17,6 @@ use switchyard::view::View;
 const FINDINGS_MAX: usize = 2;
 
 /// What stands below the stage at the end.
-#[must_use]
 pub fn ending(frame: &Frame, lang: Lang) -> Story {
     // Other stages share the session and have views of their own, so its progress is not theirs.
     let unfinished = (frame.side == Side::Here).then(|| frame.session().world().progress().unfinished).flatten();

@@ -3,7 +3,6 @@
 use crate::text::Text;
 
 /// What an input is called, by the name that scripts give it.
-#[must_use]
 pub fn label(name: &str) -> Option<Text> {
     Some(match name {
         "crash" => Text::Crash,

@@ -5,7 +5,6 @@ use crate::text::{Lang, Text};
 use switchyard::kube::{Filter, Plugin, Reason};
 
 /// What a plugin is called.
-#[must_use]
 pub fn plugin_text(plugin: Plugin) -> Text {
     match plugin {
         Plugin::TaintToleration => Text::FilterTaints,
@@ -19,7 +18,6 @@ pub fn plugin_text(plugin: Plugin) -> Text {
 }
 
 /// What a filter is called.
-#[must_use]
 pub fn filter_text(filter: Filter) -> Text {
     match filter {
         Filter::NodeUnschedulable => Text::FilterUnschedulable,
@@ -33,7 +31,6 @@ pub fn filter_text(filter: Filter) -> Text {
 }
 
 /// What was compared, in words.
-#[must_use]
 pub fn reason_text(lang: Lang, reason: &Reason) -> String {
     let amount = |thousandths: i64| short(thousandths as f64 / 1_000.0, 3);
     match reason {

@@ -12,7 +12,6 @@ use switchyard::policy::Family;
 use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
 
 /// What happened at a site.
-#[must_use]
 pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> String {
     let (here, why) = (site(frame, lang, at), |reason| lang.say(failure_texts(reason)[1]));
     let alarm_name = |place: u16| {
@@ -71,7 +70,6 @@ fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
 }
 
 /// The name and the source of the policy that decided it, if one did.
-#[must_use]
 pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
     fn of<F: Family>(lang: Lang, place: u8) -> Option<[&'static str; 2]> {
         F::entry_at(place.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
@@ -87,7 +85,6 @@ pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
 }
 
 /// A reason in a word or two, and in full.
-#[must_use]
 pub fn failure_texts(reason: Failure) -> [Text; 2] {
     match reason {
         Failure::BreakerOpen => [Text::FailBreakerOpen, Text::WhyBreakerOpen],
@@ -107,7 +104,6 @@ pub fn failure_texts(reason: Failure) -> [Text; 2] {
 }
 
 /// The state of a breaker.
-#[must_use]
 pub fn circuit_text(state: Circuit) -> Text {
     match state {
         Circuit::Closed => Text::CircuitClosed,
@@ -140,7 +136,6 @@ fn part_text(part: Part) -> Text {
 }
 
 /// What the caption says of a run with clients or spares while there is no news.
-#[must_use]
 pub fn clients_story(frame: &Frame, lang: Lang) -> Option<String> {
     let Some(figures) = frame.view.metrics.clients() else {
         let up = frame.view.metrics.availability()?.up;

@@ -5,7 +5,6 @@ use switchyard::policy::{Family, Policy};
 use switchyard::scenario::Input;
 
 /// What the policy is called that an input sets.
-#[must_use]
 pub fn name_of(lang: Lang, input: &Input) -> String {
     fn names<F: Family>(lang: Lang, policies: &[Policy<F>]) -> Vec<String> {
         policies.iter().map(|policy| policy_name::<F>(lang, policy.entry()).to_owned()).collect()

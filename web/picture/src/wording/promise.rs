@@ -7,7 +7,6 @@ use switchyard::trace::{Invariant, Violation};
 use switchyard::view::ControlView;
 
 /// What a promise is called.
-#[must_use]
 pub fn promise_text(invariant: Invariant) -> Text {
     match invariant {
         Invariant::ElectionSafety => Text::PromiseElection,
@@ -23,7 +22,6 @@ pub fn promise_text(invariant: Invariant) -> Text {
 }
 
 /// What happened that breaks a promise.
-#[must_use]
 pub fn breach(frame: &Frame, lang: Lang, violation: &Violation) -> String {
     let text = match violation.invariant {
         Invariant::ElectionSafety => Text::BreachElection,
@@ -42,7 +40,6 @@ pub fn breach(frame: &Frame, lang: Lang, violation: &Violation) -> String {
 }
 
 /// What the protocol relies on and did not get: disks that keep what they called durable, and return it.
-#[must_use]
 pub fn excuses(frame: &Frame, lang: Lang) -> Vec<String> {
     let forgot = frame.view.control.iter().filter(|node| node.disk_forgot > 0);
     let say = |node: &ControlView| lang.fill(Text::BreachByDisk, &[&node.name, &node.disk_forgot.to_string()]);

@@ -8,7 +8,6 @@ use switchyard::consensus::{Membership, Refusal, ReplicaSet};
 use switchyard::ids::ReplicaId;
 
 /// What a control node decided, and why, without the full stop.
-#[must_use]
 pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
     let fill = |text, values: &[&dyn ToString]| filled(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
@@ -140,7 +139,6 @@ fn members(frame: &Frame, membership: &Membership) -> String {
 }
 
 /// Where the rule behind a decision stands in the literature.
-#[must_use]
 pub fn source(why: &Why) -> &'static str {
     match why {
         Why::BecameFollower { reason: FollowReason::QuorumSilent, .. } | Why::QuorumChecked { .. } => {

@@ -18,7 +18,6 @@ pub(super) fn able_leader(frame: &Frame) -> Option<&ControlView> {
 }
 
 /// The leader, or why there is none.
-#[must_use]
 pub fn leadership(frame: &Frame, lang: Lang) -> String {
     let words = Vocabulary::of(&frame.view, lang);
     let Some(leader) = frame.leader() else {
@@ -37,7 +36,6 @@ pub fn leadership(frame: &Frame, lang: Lang) -> String {
 }
 
 /// What the crash of a control node means for the others.
-#[must_use]
 pub fn after_crash(frame: &Frame, lang: Lang) -> String {
     let text = match able_leader(frame) {
         Some(_) if is_leased(&frame.view) => Text::StoryCrashedOther,
@@ -61,7 +59,6 @@ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
 }
 
 /// The safety property that was violated, if one was, and by what.
-#[must_use]
 pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
     let violation = frame.view.broken.as_ref()?;
     let property = Vocabulary::of(&frame.view, lang).say(promise_text(violation.invariant));

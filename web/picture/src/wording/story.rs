@@ -24,7 +24,6 @@ const REACH: usize = 20_000;
 const RESULT_SECONDS: u64 = 4;
 
 /// What stands below the stage at this moment.
-#[must_use]
 pub fn told(frame: &Frame, lang: Lang) -> Story {
     if frame.view.over {
         return ending(frame, lang);
@@ -111,7 +110,6 @@ fn is_election_fresh(frame: &Frame) -> bool {
 }
 
 /// The last thing that happened to the leadership, where control nodes vote.
-#[must_use]
 pub fn story(frame: &Frame, lang: Lang) -> Option<Story> {
     if frame.view.control.len() < 2 {
         return None;
@@ -202,7 +200,6 @@ fn stands(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> Story
 }
 
 /// Who voted for the node that this event made the leader, as people list them.
-#[must_use]
 pub fn voters_for(frame: &Frame, lang: Lang, event: &Event) -> String {
     let Site::Control(at) = event.site else { return String::new() };
     let trace = frame.trace();

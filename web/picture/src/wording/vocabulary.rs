@@ -21,20 +21,17 @@ pub struct Vocabulary {
 }
 
 /// What the protocol of a run tells readers.
-#[must_use]
 pub fn profile(view: &View) -> Option<&'static Profile> {
     consensus::profile(view.protocol?.key)
 }
 
 /// The number that gives a period its colour.
-#[must_use]
 pub fn ordinal(view: &View, term: Term) -> u64 {
     view.protocol.map_or(term.0, |protocol| protocol.numbering.ordinal(term))
 }
 
 impl Vocabulary {
     /// The words of a run's protocol.
-    #[must_use]
     pub fn of(view: &View, lang: Lang) -> Self {
         let has_own = view.control.first().is_some_and(|node| node.details.is_some());
         let period = if has_own { profile(view).map(|profile| profile.rosetta[0]) } else { None };
@@ -42,37 +39,31 @@ impl Vocabulary {
     }
 
     /// A period as the protocol writes it.
-    #[must_use]
     pub fn label(self, term: Term) -> String {
         self.numbering.label(term)
     }
 
     /// The number that gives a period its colour.
-    #[must_use]
     pub fn ordinal(self, term: Term) -> u64 {
         self.numbering.ordinal(term)
     }
 
     /// As [`Lang::say`].
-    #[must_use]
     pub fn say(self, text: Text) -> String {
         self.fill(text, &[])
     }
 
     /// As [`Lang::fill`]. The values are left as they are.
-    #[must_use]
     pub fn fill(self, text: Text, values: &[&str]) -> String {
         filled(&self.reword(self.lang.say(text)), values)
     }
 
     /// A text of the page with the protocol's word for a period.
-    #[must_use]
     pub fn reword(self, text: &'static str) -> Cow<'static, str> {
         self.period.map_or(text.into(), |period| renamed(text, phrase(self.lang, period)).into())
     }
 
     /// What a node is, or which phase it is in.
-    #[must_use]
     pub fn role(self, node: &ControlView) -> &'static str {
         match &node.details {
             _ if node.stale => self.lang.say(Text::StaleLeader),
@@ -89,7 +80,6 @@ fn renamed(template: &str, period: &str) -> String {
 }
 
 /// The value of a field.
-#[must_use]
 pub fn datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
     match datum {
         Datum::Text(text) => text.clone(),
@@ -99,7 +89,6 @@ pub fn datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
 }
 
 /// What a control node decided, and why, without the full stop.
-#[must_use]
 pub fn reason(frame: &Frame, lang: Lang, at: ReplicaId, note: &AnyNote) -> String {
     let template = frame.view.protocol.and_then(|protocol| reason_sentence(lang, protocol.key, note.key()));
     let fields = note.fields().into_iter().chain([("node", at.into())]);
@@ -109,7 +98,6 @@ pub fn reason(frame: &Frame, lang: Lang, at: ReplicaId, note: &AnyNote) -> Strin
 }
 
 /// The rule that a run breaks on purpose, as a question.
-#[must_use]
 pub fn mistake(view: &View, lang: Lang) -> Option<&'static str> {
     question(view, lang, view.protocol?.mistake?)
 }
@@ -119,7 +107,6 @@ fn question(view: &View, lang: Lang, key: &str) -> Option<&'static str> {
 }
 
 /// What a role is called.
-#[must_use]
 pub fn role_text(role: Role, learner: bool) -> Text {
     match role {
         Role::Follower if learner => Text::Learner,

@@ -18,7 +18,6 @@ struct Parts {
 }
 
 /// The worker's answer.
-#[must_use]
 pub fn encode(opened: Opened) -> String {
     const PLAIN: &str = "the keys of a scenario are texts";
     let parts = opened.map(|Imported { mut scenario, ignored }| {

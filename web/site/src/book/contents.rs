@@ -8,7 +8,6 @@ pub const PRINT: &str = "<a class=\"print\" href=\"print.html\">[[print]]</a>";
 
 /// The chapters as a list of links, those below another only where it or one of them is `file`: a page carries the names
 /// of its own family, not of all.
-#[must_use]
 pub fn list(items: &[BookItem], file: &str) -> String {
     let line = |chapter: &Chapter| {
         let here = address(chapter);
@@ -38,7 +37,6 @@ pub fn chapters(items: &[BookItem]) -> impl Iterator<Item = &Chapter> {
 }
 
 /// The file of a chapter's page.
-#[must_use]
 pub fn address(chapter: &Chapter) -> String {
     format!("{}.html", super::stem(chapter))
 }

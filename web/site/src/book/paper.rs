@@ -4,7 +4,6 @@ use crate::learn::figure;
 
 /// The page with one still of each figure, the first value's for wide screens, and without links into the playground.
 /// Paper has no knobs, and links are the heaviest part of a page.
-#[must_use]
 pub fn page(page: &str) -> String {
     let page = without(page, "div", "class=\"still narrow\"");
     let page = without(&page, "p", "class=\"open\"");
@@ -18,7 +17,6 @@ pub fn page(page: &str) -> String {
 
 /// The page with each figure's run in the link below it alone: the page's script passes it on to the element. A run is the
 /// part of a page that packs worst.
-#[must_use]
 pub fn runs_once(page: &str) -> String {
     const ELEMENT: &str = "<switchyard-figure";
     let opening = format!("{ELEMENT} scenario=\"");

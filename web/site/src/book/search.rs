@@ -20,7 +20,6 @@ pub struct Section {
 }
 
 /// The sections of a page, by the headings of its second level.
-#[must_use]
 pub fn sections(file: &str, html: &str) -> Vec<Section> {
     let main = html.split_once("<main").map_or(html, |(_, rest)| rest);
     let main = main.split_once("</main>").map_or(main, |(main, _)| main);

@@ -14,7 +14,6 @@ pub struct Element<'a> {
 
 impl<'a> Element<'a> {
     /// An attribute's value; empty when it is not there.
-    #[must_use]
     pub fn get(&self, name: &str) -> &'a str {
         self.attributes.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value)
     }

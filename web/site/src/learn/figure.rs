@@ -159,7 +159,6 @@ fn variant(element: &Element<'_>, run: &Run, at: Time, runs: &Runs, lang: Lang) 
 pub const PLAYGROUND: &str = "[[root]]play/";
 
 /// The address of this moment in the playground.
-#[must_use]
 pub fn address(session: &Session, at: Time) -> String {
     let hash = session.fingerprint().value();
     format!("{PLAYGROUND}#{}", link::encode(session.scenario(), session.inputs(), at, Some(hash)))

@@ -9,7 +9,6 @@ use switchyard_picture::wording;
 use switchyard_picture::wording::funnel::{filter_text, reason_text};
 
 /// The funnel as HTML; nothing when nothing was placed yet.
-#[must_use]
 pub fn html(frame: &Frame, lang: Lang) -> String {
     let session = frame.session();
     let Some(funnel) = session.funnels().next_back().and_then(|seq| session.funnel(seq)) else { return String::new() };

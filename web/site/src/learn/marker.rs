@@ -35,13 +35,11 @@ pub fn fill(text: &str, runs: &Runs, lang: Lang) -> Result<String> {
 }
 
 /// All markers in `text`, as they are written.
-#[must_use]
 pub fn all(text: &str) -> Vec<&str> {
     text.split("{{").skip(1).filter_map(|part| Some(closed(part)?.0.trim())).collect()
 }
 
 /// `text` without its markers, but with the words of those that only give them a colour.
-#[must_use]
 pub fn without(text: &str) -> String {
     let kept = |part: &str| match closed(part) {
         Some((marker, rest)) if marker.starts_with("ink ") => {

@@ -31,14 +31,12 @@ pub struct Runs {
 
 impl Runs {
     /// Scenarios are looked for in `folder` first, then among those that come with the program. They may have scripts.
-    #[must_use]
     pub fn new(folder: PathBuf) -> Self {
         switchyard::script::install();
         Self { folder, worlds: RefCell::default() }
     }
 
     /// True when the scenario is a lesson's own, and not built in.
-    #[must_use]
     pub fn is_own(&self, name: &str) -> bool {
         self.folder.join(format!("{name}.yaml")).is_file()
     }

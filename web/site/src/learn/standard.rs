@@ -156,7 +156,6 @@ fn third_paragraphs(outline: &str) -> impl Iterator<Item = &str> {
 
 /// The first number in a line that needs a marker: any but a small count, the exam 408, and what is part of a name, of code, of
 /// a tag or of an address.
-#[must_use]
 pub fn unbacked(line: &str) -> Option<String> {
     let mut line: String = line.split('`').step_by(2).collect();
     for (open, close) in [("<", '>'), ("](", ')')] {

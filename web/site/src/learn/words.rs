@@ -33,7 +33,6 @@ pub enum Word {
 
 impl Word {
     /// In this language.
-    #[must_use]
     pub fn say(self, lang: Lang) -> &'static str {
         let (english, chinese) = match self {
             Self::Knob => ("Try", "试一试"),
@@ -51,7 +50,6 @@ impl Word {
 }
 
 /// What a knob's value is called.
-#[must_use]
 pub fn value_name(path: &str, value: &str, lang: Lang) -> String {
     let key = value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim();
     let of = |found: Option<&'static str>| found.map(str::to_owned);

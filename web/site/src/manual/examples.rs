@@ -80,7 +80,6 @@ fn visit(key: &str, schema: &Value, value: &Value, found: &mut impl FnMut(&str, 
 }
 
 /// A value as YAML on one line.
-#[must_use]
 pub fn flow(value: &Value) -> String {
     match value {
         Value::String(text) => scalar(text),

@@ -57,7 +57,6 @@ pub enum Presence {
 
 impl Section {
     /// Its address among the manual's pages.
-    #[must_use]
     pub fn address(&self, anchor: &str) -> String {
         let dash = if self.page.is_empty() { "" } else { "-" };
         format!("fields{dash}{}.html#{anchor}", self.page)
@@ -65,19 +64,16 @@ impl Section {
 }
 
 /// The section of a type, unless the type is described where it is used.
-#[must_use]
 pub fn section(key: &str) -> Option<&'static Section> {
     SECTIONS.iter().find(|section| section.key == key)
 }
 
 /// The schema of a type.
-#[must_use]
 pub fn definition(key: &str) -> &'static Value {
     if key == ROOT { &SCHEMA } else { &SCHEMA["$defs"][key] }
 }
 
 /// The type that `schema` refers to.
-#[must_use]
 pub fn reference(schema: &Value) -> Option<&str> {
     schema["$ref"].as_str()?.rsplit('/').next()
 }
@@ -88,25 +84,21 @@ pub fn alternatives(schema: &Value) -> impl Iterator<Item = &Value> {
 }
 
 /// The family whose policy this type chooses. Its parameters are in the reference of policies.
-#[must_use]
 pub fn family(key: &str) -> Option<&str> {
     key.strip_suffix("_policy")
 }
 
 /// True when a policy of this family can be a script.
-#[must_use]
 pub fn takes_scripts(family: &str) -> bool {
     alternatives(definition(&format!("{family}_policy"))).any(|form| form["properties"].get("script").is_some())
 }
 
 /// The description in `schema`, or nothing.
-#[must_use]
 pub fn description(schema: &Value) -> &str {
     schema["description"].as_str().unwrap_or_default()
 }
 
 /// The types with sections that a value of `schema` can have, each with what its path ends in: `[]` in a list, `.*` in a map.
-#[must_use]
 pub fn targets(schema: &'static Value) -> Vec<(&'static str, String)> {
     if let Some(key) = reference(schema) {
         return if has_section(key) { vec![(key, String::new())] } else { targets(definition(key)) };

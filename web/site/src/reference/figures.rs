@@ -153,7 +153,6 @@ fn parsed(figure: &str) -> Option<(&'static Name, Option<&'static Word>, &str)> 
 }
 
 /// What a figure is called; `None` for a sentence, which says itself what it means.
-#[must_use]
 pub fn figure_name(figure: &str, lang: Lang) -> Option<String> {
     let (line, stat, owner) = parsed(figure)?;
     let said = in_lang(lang, line.1, line.2);
@@ -170,7 +169,6 @@ pub fn figure_name(figure: &str, lang: Lang) -> Option<String> {
 }
 
 /// A figure's value with its unit. Sentences are true or false.
-#[must_use]
 pub fn value_text(figure: &str, value: f64, lang: Lang) -> String {
     match parsed(figure) {
         None => {
@@ -183,7 +181,6 @@ pub fn value_text(figure: &str, value: f64, lang: Lang) -> String {
 }
 
 /// What a claim expects.
-#[must_use]
 pub fn bounds_text(figure: &str, bounds: Bounds, lang: Lang) -> String {
     let said = |value| value_text(figure, value, lang);
     match (bounds.min, bounds.max) {

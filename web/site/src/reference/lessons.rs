@@ -29,7 +29,6 @@ pub struct Lesson {
 
 impl Lesson {
     /// How many of its figures and questions run the built-in scenario with this key.
-    #[must_use]
     pub fn runs(&self, key: &str) -> usize {
         self.scenarios.iter().filter(|scenario| *scenario == key).count()
     }

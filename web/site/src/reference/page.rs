@@ -61,7 +61,6 @@ pub fn markdown(policy: &Policy, above: &Above<'_>, lang: Lang, runs: &Runs, les
 }
 
 /// A family's policies, each with what it does.
-#[must_use]
 pub fn table(policies: &[Policy], lang: Lang) -> String {
     let head = [in_lang(lang, "Policy", "策略"), in_lang(lang, "What it does", "做什么")];
     let row = |policy: &Policy| {
@@ -265,7 +264,6 @@ fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
 }
 
 /// How a scenario chooses a policy, with all its parameters.
-#[must_use]
 pub fn snippet(policy: &Policy, shown: &Scenario) -> String {
     let mut out = String::new();
     let mut path: Vec<&str> = policy.path.split('.').collect();
@@ -311,7 +309,6 @@ fn default_text(kind: ParamKind, lang: Lang) -> String {
 }
 
 /// What values a parameter takes.
-#[must_use]
 pub fn takes(kind: ParamKind, lang: Lang) -> String {
     if lang == Lang::En {
         return kind.to_string();

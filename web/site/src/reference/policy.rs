@@ -78,25 +78,21 @@ pub struct Policy {
 
 impl Policy {
     /// The name of its page's file without the ending.
-    #[must_use]
     pub fn stem(&self) -> String {
         format!("{}-{}", self.family, self.key)
     }
 
     /// The file of its page.
-    #[must_use]
     pub fn file(&self) -> String {
         format!("{}.html", self.stem())
     }
 
     /// The built-in scenario that shows it.
-    #[must_use]
     pub fn shown_by(&self) -> Option<&'static str> {
         SHOWN.get(&(self.family, self.key)).copied()
     }
 
     /// The views that tell most about it.
-    #[must_use]
     pub fn views(&self) -> &'static str {
         FAMILIES.iter().find(|family| family.name == self.family).map_or("stage", |family| family.views)
     }

@@ -27,7 +27,6 @@ pub enum Way {
 
 impl Way {
     /// The arrow of a key.
-    #[must_use]
     pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Back,

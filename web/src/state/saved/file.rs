@@ -45,7 +45,6 @@ pub struct Brought {
 }
 
 /// The name of the file of a run with this name: no character that some system has another use for.
-#[must_use]
 pub fn name_of(name: &str) -> String {
     let plain = name.chars().map(|letter| match letter {
         '/' | '\\' | ':' | '*' | '?' | '"' | '<' | '>' | '|' => '-',
@@ -57,7 +56,6 @@ pub fn name_of(name: &str) -> String {
 }
 
 /// Several runs and their links as one file.
-#[must_use]
 pub fn list(runs: &[(Entry, String)]) -> String {
     let listed = |(entry, link): &(Entry, String)| Listed {
         name: entry.name.clone(),
@@ -69,7 +67,6 @@ pub fn list(runs: &[(Entry, String)]) -> String {
 }
 
 /// True when these bytes look like a list of runs.
-#[must_use]
 pub fn is_list(bytes: &[u8]) -> bool {
     let head = import::text(&bytes[..bytes.len().min(200)]).unwrap_or_default();
     head.trim_start().strip_prefix('{').is_some_and(|rest| rest.trim_start().trim_start_matches('"').starts_with(MARK))
@@ -79,7 +76,6 @@ pub fn is_list(bytes: &[u8]) -> bool {
 pub type Runs = (Vec<Brought>, Vec<String>);
 
 /// Those of a list or a link; `None` for another file.
-#[must_use]
 pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
     if is_list(bytes) {
         return Some(about(name, read_list(bytes)));
@@ -89,7 +85,6 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
 }
 
 /// The run of a scenario in any format that is opened elsewhere.
-#[must_use]
 pub fn of_scenario(name: &str, opened: Opened) -> Runs {
     let run = opened.map(|imported| {
         let link = Link::to(imported.scenario);

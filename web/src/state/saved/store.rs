@@ -40,7 +40,6 @@ pub enum Trouble {
 
 impl Trouble {
     /// The same in a sentence.
-    #[must_use]
     pub fn told(&self, lang: Lang) -> String {
         match self {
             Self::Forbidden => lang.say(Text::StoreForbidden).to_owned(),
@@ -86,13 +85,11 @@ pub struct Listing {
 }
 
 /// Milliseconds since 1970.
-#[must_use]
 pub fn now_ms() -> u64 {
     Date::now() as u64
 }
 
 /// A new key.
-#[must_use]
 pub fn new_id() -> String {
     fresh_id(now_ms(), Math::random())
 }

@@ -139,7 +139,6 @@ impl Cluster {
 
     /// A superset of the templates that select a pod or that it selects, by a term or a hard spread constraint; ascending.
     #[doc(hidden)]
-    #[must_use]
     pub fn related(&self, pod: &PodTemplate) -> Vec<TemplateId> {
         self.by_label.related(pod)
     }
@@ -158,13 +157,11 @@ impl Cluster {
 
     /// True when pods of a template go to cordoned nodes too.
     #[doc(hidden)]
-    #[must_use]
     pub fn tolerates_cordon(&self, template: TemplateId) -> bool {
         !self.template(template).minds_unschedulable
     }
 
     /// The labels of a namespace, when it has any.
-    #[must_use]
     pub fn namespace(&self, namespace: &str) -> Option<&Labels> {
         self.namespaces.get(namespace)
     }

@@ -56,7 +56,6 @@ pub struct Behavior {
 
 impl Behavior {
     /// Upstream's default on the way up: 4 pods or 100 % each 15 s, whichever is more.
-    #[must_use]
     pub fn up() -> Self {
         let period = Duration::from_secs(15);
         let policies = vec![
@@ -67,7 +66,6 @@ impl Behavior {
     }
 
     /// Upstream's default on the way down: 100 % each 15 s, after 5 minutes.
-    #[must_use]
     pub fn down() -> Self {
         let policies = vec![Policy { kind: PolicyKind::Percent, value: 100, period: Duration::from_secs(15) }];
         Self { stabilization: Duration::from_secs(300), select: Select::Max, policies }
@@ -108,7 +106,6 @@ pub struct Autoscaler {
 
 impl Autoscaler {
     /// One with upstream's default behaviour.
-    #[must_use]
     pub fn new(min: u32, max: u32) -> Self {
         let (recommendations, changes) = (VecDeque::new(), VecDeque::new());
         Self { min, max, up: Behavior::up(), down: Behavior::down(), recommendations, changes }

@@ -3,7 +3,6 @@
 use super::Kinds;
 
 /// All sizes over the capacity, rounded up; at least one bin as soon as there is an item. Every item fits a bin.
-#[must_use]
 pub fn area_bound(capacity: u64, items: &[u64]) -> usize {
     let total = items.iter().map(|&item| u128::from(item)).sum::<u128>();
     total.div_ceil(u128::from(capacity.max(1))).max(u128::from(!items.is_empty())) as usize
@@ -12,7 +11,6 @@ pub fn area_bound(capacity: u64, items: &[u64]) -> usize {
 /// L2 of Martello and Toth, *Lower Bounds and Reduction Procedures for the Bin Packing Problem* (1990): for each size
 /// that is small, items above half of a bin have a bin each, and the medium ones that do not fit beside them need
 /// more. Every item fits a bin.
-#[must_use]
 pub fn martello_toth_bound(capacity: u64, items: &[u64]) -> usize {
     let kinds = Kinds::new(capacity, items);
     kinds_bound(&kinds, &kinds.count).max(usize::from(!items.is_empty()))

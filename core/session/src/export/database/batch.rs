@@ -61,13 +61,11 @@ impl Table {
     }
 
     /// Its name in the schema.
-    #[must_use]
     pub fn name(self) -> &'static str {
         LAYOUT[self as usize].1
     }
 
     /// How many columns follow `run`.
-    #[must_use]
     pub fn width(self) -> usize {
         LAYOUT[self as usize].2
     }
@@ -97,7 +95,6 @@ impl Batch {
 
     /// One of them.
     #[inline]
-    #[must_use]
     pub fn cell(&self, table: Table, place: usize) -> Cell<'_> {
         match self.slots[table as usize][place] {
             Slot::Null => Cell::Null,
@@ -108,7 +105,6 @@ impl Batch {
     }
 
     /// The memory that its rows take.
-    #[must_use]
     pub fn bytes(&self) -> usize {
         self.slots.iter().map(|slots| size_of_val(&slots[..])).sum::<usize>() + self.texts.len()
     }

@@ -62,26 +62,22 @@ impl Design {
     }
 
     /// How many trials it has, at most.
-    #[must_use]
     pub fn trials(&self) -> usize {
         self.seeds as usize * self.settings.len()
     }
 
     /// The seed of a replication, which counts from 0.
-    #[must_use]
     pub fn seed(&self, replication: usize) -> u64 {
         self.first_seed.parse::<u64>().unwrap_or(0).wrapping_add(replication as u64)
     }
 
     /// True when the utilisation is one of its figures, and counts what the containers of this scenario reserve.
-    #[must_use]
     pub fn has_reserved_utilisation(&self, scenario: &str) -> bool {
         self.figures.iter().any(|key| key == "utilisation")
             && Scenario::parse(scenario).is_ok_and(|it| it.reserves_cpu())
     }
 
     /// A hash of all that decides what a trial yields. The number of seeds is not in it: a plan can be given more.
-    #[must_use]
     pub fn key(&self, scenario: &str) -> String {
         let all = serde_json::json!([self.version, scenario, self.settings, self.figures, self.first_seed]);
         format!("{:016x}", xxhash_rust::xxh64::xxh64(all.to_string().as_bytes(), 0))

@@ -3,14 +3,12 @@
 use crate::race::Estimate;
 
 /// The mean and the ends of the interval.
-#[must_use]
 pub fn numbers(estimate: Option<Estimate>) -> [Option<f64>; 3] {
     let end = |end: usize| Some(estimate?.interval?[end]);
     [estimate.map(|it| it.mean), end(0), end(1)]
 }
 
 /// A mean with half its interval, to the second digit of that.
-#[must_use]
 pub fn spread(estimate: Option<Estimate>) -> String {
     match numbers(estimate) {
         [Some(mean), _, Some(high)] => {
@@ -47,13 +45,11 @@ impl Axis {
     }
 
     /// The round numbers, rising, with their labels.
-    #[must_use]
     pub fn ticks(&self) -> &[(f64, String)] {
         &self.ticks
     }
 
     /// Where a value is, from 0 at the first tick to 1 at the last.
-    #[must_use]
     pub fn share(&self, value: f64) -> f64 {
         let (first, last) = (self.ticks[0].0, self.ticks[self.ticks.len() - 1].0);
         (value - first) / (last - first)

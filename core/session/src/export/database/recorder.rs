@@ -63,7 +63,6 @@ pub struct Recorder {
 
 impl Origin<'_> {
     /// The run's row of `runs`, and its scenario.
-    #[must_use]
     pub fn batch(&self, reached: &Reached) -> Batch {
         let Self { source, overrides, scenario, all_events } = *self;
         let [overrides, policies] = [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]
@@ -78,20 +77,17 @@ impl Origin<'_> {
 
 impl Reached {
     /// Before the first step.
-    #[must_use]
     pub fn start() -> Self {
         let fingerprint = Fingerprint::default().to_string();
         Self { state: "unfinished", now: Time::ZERO, events: 0, fingerprint, claims_met: None }
     }
 
     /// On the way.
-    #[must_use]
     pub fn of(world: &World, fingerprint: Fingerprint) -> Self {
         Self { now: world.now(), events: world.next_seq().0, fingerprint: fingerprint.to_string(), ..Self::start() }
     }
 
     /// `state`, `reached_us`, `events`, `fingerprint`, `claims_met`.
-    #[must_use]
     pub fn cells(&self) -> [Cell<'_>; 5] {
         row![self.state, self.now, self.events, &self.fingerprint, self.claims_met]
     }
@@ -99,7 +95,6 @@ impl Reached {
 
 impl Recorder {
     /// For a run that has not begun.
-    #[must_use]
     pub fn new(origin: &Origin) -> Self {
         Self {
             batch: Batch::default(),

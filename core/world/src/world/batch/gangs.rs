@@ -8,7 +8,6 @@ use switchyard_scenario::GangAdmission;
 
 impl World {
     /// What the first [`SHOWN`] waiting jobs ask for, in the order in which they are served.
-    #[must_use]
     pub fn waiting_gangs(&self) -> Vec<GangView> {
         let (Some(batch), Some((control, dispatcher))) = (self.batch.as_deref(), self.acting()) else {
             return Vec::new();

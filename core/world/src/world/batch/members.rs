@@ -12,7 +12,6 @@ impl World {
     }
 
     /// One of them; `None` for a task of no job.
-    #[must_use]
     pub fn job_task(&self, task: TaskId) -> Option<JobTask> {
         let batch = self.batch.as_ref()?;
         Some(batch.job_task(batch.member(task)?))

@@ -145,7 +145,6 @@ impl World {
     }
 
     /// The tasks that wait for others, or others for them; nothing when no task waits for another.
-    #[must_use]
     pub fn graph(&self) -> Vec<VertexView> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let levels = graph.levels();
@@ -167,13 +166,11 @@ impl World {
     }
 
     /// True when some task waits for another.
-    #[must_use]
     pub fn has_graph(&self) -> bool {
         self.setup.graph.is_some()
     }
 
     /// How far the tasks of [`World::graph`] are, in the same order.
-    #[must_use]
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let progress = |place: usize| {

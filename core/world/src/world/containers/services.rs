@@ -377,7 +377,6 @@ impl World {
     }
 
     /// A container's name; `None` for one that was never recorded.
-    #[must_use]
     pub fn container_name(&self, container: ContainerId) -> Option<String> {
         let known = self.services.known.get(container.index())?;
         Some(self.replica_name(known.service, known.replica))
@@ -390,7 +389,6 @@ impl World {
     }
 
     /// A service's name.
-    #[must_use]
     pub fn service_name(&self, service: ServiceId) -> String {
         let setup = self.setup.services.get(service.index());
         setup.map_or_else(|| service.to_string(), |setup| setup.spec.name.clone())

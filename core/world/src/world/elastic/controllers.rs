@@ -9,19 +9,16 @@ use switchyard_trace::trace::Retirement;
 
 impl World {
     /// The last turn of a horizontal autoscaler; `None` before its first.
-    #[must_use]
     pub fn scaling_turn(&self, autoscaler: usize) -> Option<ScalingTurn> {
         self.scalers().get(autoscaler)?.turn
     }
 
     /// The load before each turn: the containers that the requests being served would fill. Older turns are thinned out.
-    #[must_use]
     pub fn scaling_loads(&self, autoscaler: usize) -> &[(Time, f64)] {
         self.scalers().get(autoscaler).map_or(&[], |scaler| &scaler.loads)
     }
 
     /// The share of a container's slots that serve a request; `None` unless it is ready and has an autoscaler.
-    #[must_use]
     pub fn container_load(&self, container: ContainerId) -> Option<f64> {
         self.scalers().iter().find_map(|scaler| {
             let node = scaler.endpoints.ready().find(|endpoint| endpoint.container == Some(container))?.node;
@@ -31,14 +28,12 @@ impl World {
     }
 
     /// For each node that is ordered: its pool's place in the scenario, and when it joins.
-    #[must_use]
     pub fn ordered_nodes(&self) -> Vec<(usize, Time)> {
         let orders = self.is_elastic().then(|| &self.elastic().pools.orders);
         orders.into_iter().flatten().map(|order| (order.pool, order.due)).collect()
     }
 
     /// The nodes of pools that are being drained to be removed, and why.
-    #[must_use]
     pub fn retiring_nodes(&self) -> Vec<(NodeId, Retirement)> {
         let members = self.is_elastic().then(|| self.pool_members());
         members.into_iter().flatten().filter_map(|member| Some((member.node, member.retiring?.1))).collect()

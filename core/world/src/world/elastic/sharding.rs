@@ -12,7 +12,6 @@ pub struct Sharding<'a>(&'a Store);
 
 impl World {
     /// `None` in a run without data.
-    #[must_use]
     pub fn sharding(&self) -> Option<Sharding<'_>> {
         self.is_elastic().then(|| self.elastic().store.as_ref().map(Sharding))?
     }
@@ -20,31 +19,26 @@ impl World {
 
 impl<'a> Sharding<'a> {
     /// Where shards are to be.
-    #[must_use]
     pub fn layout(self) -> &'a Layout {
         &self.0.layout
     }
 
     /// Where they were to be before the members last changed; `None` until they do.
-    #[must_use]
     pub fn previous(self) -> Option<&'a Layout> {
         self.0.previous.as_ref()
     }
 
     /// True when the node has a whole copy of the shard.
-    #[must_use]
     pub fn has(self, node: NodeId, shard: u32) -> bool {
         self.0.has(node, shard)
     }
 
     /// True when the content of the shard is gone.
-    #[must_use]
     pub fn is_lost(self, shard: u32) -> bool {
         self.0.lost.contains(shard)
     }
 
     /// The shard that a node is receiving, its sender, and the event that began the copy.
-    #[must_use]
     pub fn incoming(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
         self.0.transfers.get(node.index())?.incoming()
     }

@@ -22,7 +22,6 @@ impl Skipped {
 
 impl World {
     /// A note for each step of the scenario's script that was skipped so far, with the reason; at most 20.
-    #[must_use]
     pub fn skipped_steps(&self) -> &[Note] {
         &self.skipped.notes
     }

@@ -24,56 +24,47 @@ pub struct Clients<'a> {
 
 impl<'a> Clients<'a> {
     /// The source's class.
-    #[must_use]
     pub fn class(self) -> ClassId {
         self.group.figures.class
     }
 
     /// How many there are.
-    #[must_use]
     pub fn count(self) -> usize {
         self.group.clients.len()
     }
 
     /// How many layers lie before them.
-    #[must_use]
     pub fn depth(self) -> usize {
         self.group.spec.depth
     }
 
     /// The workers that serve them; empty for all.
-    #[must_use]
     pub fn nodes(self) -> &'a [NodeId] {
         &self.group.spec.nodes
     }
 
     /// How long they wait for an attempt.
-    #[must_use]
     pub fn timeout(self) -> Option<Duration> {
         self.group.spec.timeout.or(self.world.regime.policies.client?.timeout)
     }
 
     /// When they try again.
-    #[must_use]
     pub fn schedule(self) -> Schedule {
         self.group.retry
     }
 
     /// Requests that a guard lets wait.
-    #[must_use]
     pub fn held(self) -> usize {
         self.group.clients.iter().map(|caller| caller.held.len()).sum()
     }
 
     /// Requests between a failed attempt and the next.
-    #[must_use]
     pub fn backing_off(self) -> usize {
         let own = self.state.requests.values().filter(|request| usize::from(request.order.who.source) == self.source);
         own.filter(|request| request.attempts > 0 && request.live.is_empty()).count()
     }
 
     /// The first client's guard at this place of the stack: its circuit and its level.
-    #[must_use]
     pub fn guard(self, place: usize) -> Option<(Option<Circuit>, [f64; 2])> {
         let caller = self.group.clients.first()?;
         let (_, guard) = caller.guards.get(place)?;
@@ -81,7 +72,6 @@ impl<'a> Clients<'a> {
     }
 
     /// The level of the admission rule at this place of the stack, as their next attempt would find it.
-    #[must_use]
     pub fn admission(self, place: usize) -> Option<[f64; 2]> {
         let (world, priority) = (self.world, self.world.setup.sources.get(self.source)?.traits.priority);
         let arrival =
@@ -107,7 +97,6 @@ impl World {
     }
 
     /// What a worker, or else the control plane, thinks of a worker under a membership protocol.
-    #[must_use]
     pub fn opinion(&self, of: Option<NodeId>, about: NodeId) -> Option<Opinion> {
         let Method::Peers(protocol) = &self.resilience.as_ref()?.detection.as_ref()?.detector.method else {
             return None;
@@ -117,7 +106,6 @@ impl World {
 
     /// The leader's suspicion of a worker, 1 at the deadline, in each of its latest silences. Each but the last ends with a
     /// heartbeat. Only the first workers have more than the present one.
-    #[must_use]
     pub fn silences(&self, node: NodeId) -> Vec<Silence> {
         let detection = self.resilience.as_ref().and_then(|state| state.detection.as_ref());
         let past = detection.and_then(|it| it.silences.get(node.index())).into_iter().flatten().copied();
@@ -125,7 +113,6 @@ impl World {
     }
 
     /// When the leader gives a worker up unless a heartbeat comes.
-    #[must_use]
     pub fn heartbeat_deadline(&self, node: NodeId) -> Option<Time> {
         self.monitor_deadline(self.serving_control()?, node)
     }

@@ -95,7 +95,6 @@ fn exponential(rng: &mut Rng, mean: f64) -> Duration {
 impl World {
     /// The state of a unit, and the name of its zone or else of its region.
     #[doc(hidden)]
-    #[must_use]
     pub fn unit(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
         let units = self.resilience.as_ref()?.units.as_ref()?;
         let (unit, worker) = (units.all.get(node.index())?, self.workers.get(node.index())?);

@@ -78,7 +78,6 @@ impl Attempt {
 impl World {
     /// Why a container or a task was placed where it was, or could not be, by the number of the event that told so.
     /// `None` for other events, for those ahead, and for all but the last 1,000 (of more than 200 nodes fewer).
-    #[must_use]
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
         match self.funnels.get(seq)? {
             Attempt::Container { round, attempt } => {
@@ -93,7 +92,6 @@ impl World {
 
     /// What the kube-scheduler's rules would make of a task that waits in the central queue, were they to place it now;
     /// `None` when it waits for something else, and under rules that do not say.
-    #[must_use]
     pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
         let moment = self.question(task)?;
         let nodes: Vec<NodeId> = moment.nodes.iter().map(|seen| seen.node).collect();
@@ -101,7 +99,6 @@ impl World {
     }
 
     /// True when [`World::funnel`] knows the reasons of this event.
-    #[must_use]
     pub fn has_funnel(&self, seq: Seq) -> bool {
         self.funnels.get(seq).is_some()
     }

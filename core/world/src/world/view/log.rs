@@ -16,7 +16,6 @@ pub struct ReplicaLog<'a> {
 
 impl World {
     /// The log of a node of a replicated control plane.
-    #[must_use]
     pub fn replica_log(&self, id: ReplicaId) -> Option<ReplicaLog<'_>> {
         let (plane, replica) = (self.plane.as_ref()?, self.controls.get(id.index())?.replica.as_deref()?);
         let restarted = (!replica.is_up() || replica.unsynced() > 0).then(|| {
@@ -30,25 +29,21 @@ impl World {
 
 impl ReplicaLog<'_> {
     /// The last entry that the disk has reported as durable.
-    #[must_use]
     pub fn confirmed(&self) -> Index {
         Process::stored(&self.replica.disk.storage).last
     }
 
     /// The last entry that a crash would leave: before [`Self::confirmed`] only while the disk lies.
-    #[must_use]
     pub fn durable(&self) -> Index {
         Process::stored(self.replica.disk.durable()).last
     }
 
     /// The term of an entry in memory; none while the node is down.
-    #[must_use]
     pub fn term_in_memory(&self, index: Index) -> Option<Term> {
         self.replica.process.as_ref()?.term_at(index)
     }
 
     /// The term of an entry that the disk has reported as durable.
-    #[must_use]
     pub fn term_on_disk(&self, index: Index) -> Option<Term> {
         let process = self.restarted.as_ref().or(self.replica.process.as_ref())?;
         process.term_at(index).filter(|_| index <= self.confirmed())

@@ -18,7 +18,6 @@ impl World {
     }
 
     /// The share of its work that was done of a task that runs on this node, from 0 to 1; `None` when it does not.
-    #[must_use]
     pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
         let (server, running) = self.running_on(node, task)?;
         let left = server.left(running, self.now);
@@ -26,14 +25,12 @@ impl World {
     }
 
     /// The timer that makes a control node campaign, while it is set; or else the lease that it holds or has given.
-    #[must_use]
     pub fn election_timer(&self, id: ReplicaId) -> Option<TimerView> {
         let replica = self.controls.get(id.index())?.replica.as_deref()?;
         timer(replica, Alarm::Election).or_else(|| lease(replica))
     }
 
     /// The term of a control node, up or down; 0 where there is none.
-    #[must_use]
     pub fn current_term(&self, id: ReplicaId) -> u64 {
         let replica = self.controls.get(id.index()).and_then(|node| node.replica.as_deref());
         let on_disk = replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
@@ -41,7 +38,6 @@ impl World {
     }
 
     /// Which period a control node is in, counted from 1. The ballots of one round count as one.
-    #[must_use]
     pub fn period_ordinal(&self, id: ReplicaId) -> u64 {
         self.plane.as_ref().map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
     }

@@ -9,7 +9,6 @@ use switchyard_base::ids::TaskId;
 impl World {
     /// By tenant: its name, and the processors, memory and disk that its running tasks hold. The first has no name, and has the
     /// tasks that name no tenant.
-    #[must_use]
     pub fn tenant_holdings(&self) -> Vec<(&str, [f64; 3])> {
         let mut all: Vec<_> = self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
         for (_, running) in self.workers.iter().flat_map(|worker| worker.running()) {
@@ -20,7 +19,6 @@ impl World {
     }
 
     /// The first reservations of a central queue that backfills, the earliest first.
-    #[must_use]
     pub fn reservations(&self) -> Vec<(TaskId, Time)> {
         if !["easy", "conservative"].contains(&self.regime.policies.queue.key()) {
             return Vec::new();
@@ -32,7 +30,6 @@ impl World {
     }
 
     /// The processors that a task needs, and its tenant's place; `None` when it ended long ago.
-    #[must_use]
     pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
         self.tasks.get(task).map(|task| (amounts(&task.traits.demand)[0], task.traits.tenant.index()))
     }

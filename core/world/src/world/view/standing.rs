@@ -9,7 +9,6 @@ use switchyard_policies::queue::Item;
 impl World {
     /// What the discipline compares these tasks by now, in its [`switchyard_base::policy::Measure`]. `None` for a task that neither
     /// waits centrally nor waits, runs or does I/O on the node.
-    #[must_use]
     pub fn queue_keys(&self, node: NodeId, tasks: &[TaskId]) -> Vec<Option<i64>> {
         let (mut keys, mut missing) = (vec![None; tasks.len()], tasks.len());
         let Some(worker) = self.workers.get(node.index()) else { return keys };
@@ -31,7 +30,6 @@ impl World {
     }
 
     /// The time slice that a running task was given, and what is left of it; `None` when it has none.
-    #[must_use]
     pub fn time_slice(&self, node: NodeId, task: TaskId) -> Option<[Duration; 2]> {
         let (server, running) = self.running_on(node, task)?;
         let left = running.slice.map(|_| server.unspent(running, self.now))?;
@@ -40,26 +38,22 @@ impl World {
     }
 
     /// When a running task ends if it keeps a processor of this node to itself, at the present speed.
-    #[must_use]
     pub fn projected_end(&self, node: NodeId, task: TaskId) -> Option<Time> {
         let (server, running) = self.running_on(node, task)?;
         Some(running.since.max(self.now) + server.time_for(server.left(running, self.now)).min(Duration::LONGEST))
     }
 
     /// How long a task of the graph fetches the outputs of others before it works on this node.
-    #[must_use]
     pub fn fetch_time(&self, node: NodeId, task: TaskId) -> Duration {
         if self.depend.is_empty() { Duration::ZERO } else { self.time_to_fetch(task, node) }
     }
 
     /// How long a task has waited so far: its time in the system less the time it ran or did I/O.
-    #[must_use]
     pub fn time_waited(&self, id: TaskId) -> Option<Duration> {
         self.tasks.get(id).map(|task| task.waited(self.now))
     }
 
     /// A task's weight: its tickets.
-    #[must_use]
     pub fn task_weight(&self, id: TaskId) -> Option<u32> {
         self.tasks.get(id).map(|task| task.item(id, task.work, 0).weight)
     }

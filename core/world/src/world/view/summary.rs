@@ -18,7 +18,6 @@ use switchyard_policies::queue::{Item, QueueDiscipline};
 
 impl World {
     /// This moment, as a reader sees it.
-    #[must_use]
     pub fn view(&self) -> View {
         View {
             now: self.now,
@@ -51,13 +50,11 @@ impl World {
     }
 
     /// True when nothing is left to happen before the end of the run.
-    #[must_use]
     pub fn is_over(&self) -> bool {
         self.now >= self.setup.until || self.script_fault().is_some() || (!self.must_decide() && self.is_quiet())
     }
 
     /// Where tasks stand, in numbers.
-    #[must_use]
     pub fn tally(&self) -> Tally {
         let counts = &self.counts;
         let submitting = counts.arrived - counts.recorded;
@@ -77,7 +74,6 @@ impl World {
     }
 
     /// Figures so far.
-    #[must_use]
     pub fn metrics(&self) -> Metrics {
         let mut all = ClassStats::default();
         for class in &self.classes {
@@ -161,7 +157,6 @@ impl World {
     }
 
     /// Everything known of one task; `None` when it does not exist or ended long ago.
-    #[must_use]
     pub fn task_detail(&self, id: TaskId) -> Option<TaskDetail> {
         let task = self.tasks.get(id)?;
         let record = self.ledger().get(id);
@@ -185,25 +180,21 @@ impl World {
     }
 
     /// A task's name.
-    #[must_use]
     pub fn task_name(&self, task: TaskId) -> String {
         self.name_of_task(task)
     }
 
     /// A node's name.
-    #[must_use]
     pub fn node_name(&self, node: NodeId) -> String {
         self.workers.get(node.index()).map_or_else(|| node.to_string(), |worker| worker.name.to_string())
     }
 
     /// A class's name.
-    #[must_use]
     pub fn class_name(&self, class: ClassId) -> String {
         self.setup.classes.get(class.index()).map_or_else(|| class.to_string(), Clone::clone)
     }
 
     /// A task's class.
-    #[must_use]
     pub fn class_of(&self, task: TaskId) -> Option<ClassId> {
         self.tasks.get(task).map(|task| task.class)
     }

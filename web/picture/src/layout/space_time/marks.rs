@@ -75,7 +75,6 @@ pub struct Marks {
 
 impl Marks {
     /// What `trace` knows of this window.
-    #[must_use]
     pub fn read(trace: &Trace, window: &Window, rows: &Rows) -> Self {
         let end = trace.first_at(window.to() + switchyard::clock::Duration(1));
         let begin = trace.first_at(window.from);

@@ -44,7 +44,6 @@ pub struct Window {
 
 impl Window {
     /// A window around `now`. Where motion is unwelcome it moves on in quarters of its length.
-    #[must_use]
     pub fn around(now: Time, span: Duration, steps: bool) -> Self {
         let left = now.0.saturating_sub((span.0 as f64 * PRESENT) as u64);
         let quarter = (span.0 / 4).max(1);
@@ -53,20 +52,17 @@ impl Window {
     }
 
     /// Its right end.
-    #[must_use]
     pub fn to(&self) -> Time {
         self.from + self.span
     }
 
     /// A moment's place as a share of the width; outside of 0 to 1 for moments that are not shown.
-    #[must_use]
     pub fn share(&self, at: Time) -> f64 {
         (at.0 as f64 - self.from.0 as f64) / self.span.0.max(1) as f64
     }
 }
 
 /// The place in [`SPANS`] of a stretch that shows a readable number of this trace's events.
-#[must_use]
 pub fn fitting(trace: &Trace) -> usize {
     let times = trace.iter().next().zip(trace.iter().next_back());
     let (Some((first, last)), true) = (times, trace.len() > 40) else { return 6 };
@@ -98,7 +94,6 @@ pub struct Rows {
 impl Rows {
     /// A lane for each participant of this run; of many workers for the first [`WORKERS`], and the one that is
     /// looked at.
-    #[must_use]
     pub fn of(frame: &Frame, looked_at: Option<NodeId>) -> Self {
         let view = &frame.view;
         let mut rows = Self::default();
@@ -129,13 +124,11 @@ impl Rows {
     }
 
     /// The lane of a site, counted from the top.
-    #[must_use]
     pub fn of_site(&self, site: Site) -> Option<usize> {
         self.places.get(&site).copied()
     }
 
     /// How high a lane is where `height` pixels are there for all.
-    #[must_use]
     pub fn height(&self, height: f64) -> f64 {
         const LEAST: f64 = 12.0;
         const MOST: f64 = 34.0;

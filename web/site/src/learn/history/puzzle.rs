@@ -43,7 +43,6 @@ struct Attempt {
 }
 
 /// Whether the exercise with this key is a puzzle.
-#[must_use]
 pub fn is(key: &str) -> bool {
     puzzle::solutions(key).is_some()
 }
