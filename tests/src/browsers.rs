@@ -30,6 +30,7 @@ static CONNECTIONS: LazyLock<Runtime> =
 
 /// A browser with its driver. One that is dropped ends, so what a failed test has left meets no other test.
 pub struct Borrowed {
+    /// Its WebDriver session.
     pub client: Client,
     _driver: Driver,
 }

@@ -230,6 +230,7 @@ pub fn free_port() -> Result<u16> {
 pub struct Background(Child);
 
 impl Background {
+    /// Starts the command without waiting for it.
     pub fn start(command: &mut Command) -> Result<Self> {
         Ok(Self(command.stdin(Stdio::null()).stdout(Stdio::null()).spawn()?))
     }

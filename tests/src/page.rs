@@ -35,7 +35,9 @@ pub struct Moment {
 /// A worker's card.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Worker {
+    /// Such as `w1`.
     pub name: String,
+    /// Such as `crashed`.
     pub health: String,
     /// Names of tasks.
     pub running: Vec<String>,

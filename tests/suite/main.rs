@@ -7,6 +7,7 @@ mod effect;
 mod figures;
 mod hostile;
 mod layers;
+mod released;
 mod scripts;
 mod soak;
 mod transcripts;

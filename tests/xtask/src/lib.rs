@@ -1,5 +1,5 @@
 //! The implementation of `cargo xtask`, with its modules in the order in which a fresh machine needs them. It calls cargo and the
-//! programs that write the site, `web/bundle` and `static`. The end-to-end tests use the same server and the same browser.
+//! programs that write the site, `web/bundle` and `web/site`. The end-to-end tests use the same server and the same browser.
 
 pub mod step;
 pub mod files;
@@ -17,5 +17,6 @@ pub mod test;
 pub mod summary;
 pub mod stopwatch;
 pub mod report;
+pub mod api;
 
 pub use switchyard_support::scope;

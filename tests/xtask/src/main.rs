@@ -1,13 +1,14 @@
 //! `cargo xtask`: serve the playground, build the site, lint, and run the tests. Each command first installs what is missing.
 
 use std::{
-    path::Path,
+    path::{Path, PathBuf},
     process::{Command, ExitCode},
 };
 
 use anyhow::{Context, Result};
 use clap::{Parser, Subcommand, ValueEnum};
 use xtask::{
+    api,
     browser::Browser,
     lint::lint,
     programs::{self, Profile},
@@ -75,6 +76,11 @@ enum Task {
         #[arg(long)]
         mistakes: bool,
     },
+    /// Print a program that uses all of the Rust API, for `tests/released`
+    Api {
+        /// The checkout of the release [default: this one]
+        checkout: Option<PathBuf>,
+    },
     /// Run the formatters, linters and type checkers
     #[group(multiple = false)]
     Lint {
@@ -140,6 +146,7 @@ fn obey(task: Task) -> Result<ExitCode> {
             command.args(mistakes.then_some("mistakes"));
             run(command.args([first.to_string(), seeds.to_string()]).args(protocol))?;
         }
+        Task::Api { checkout } => print!("{}", api::program(checkout.as_deref().unwrap_or(root))?),
         Task::Lint { name, all } => return Ok(verdict(lint(root, name.as_deref(), all))),
         Task::Test { name: Some(name), .. } => return Ok(verdict(test::one_crate(root, &name))),
         Task::Test { name: None, all, only, native_only } => {

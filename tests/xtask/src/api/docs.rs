@@ -1,0 +1,130 @@
+//! Rustdoc's JSON of the crates under `core`, with re-exports followed from one crate into another.
+
+use std::{collections::BTreeMap, fs, path::Path, process::Command};
+
+use anyhow::{Context, Result};
+use serde_json::Value;
+
+use crate::{files::files, programs::target, step::run};
+
+/// Hidden modules define items that are re-exported in the open.
+const FLAGS: &str = "-Z unstable-options --output-format json --document-hidden-items";
+
+/// The crates, by their names.
+pub struct Docs(BTreeMap<String, Value>);
+
+/// An item, in the crate that defines it.
+#[derive(Clone, Copy)]
+pub struct Item<'a> {
+    home: &'a Value,
+    value: &'a Value,
+}
+
+/// The entries of an array; none for any other value.
+pub fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+impl Docs {
+    pub fn read(root: &Path) -> Result<Self> {
+        let mut rustdoc = Command::new("cargo");
+        rustdoc.current_dir(root).args(["doc", "--lib", "--no-deps", "--features", "schema,history,script"]);
+        rustdoc.args(["-p", "switchyard"]);
+        for entry in fs::read_dir(root.join("core"))? {
+            let folder = entry?.path();
+            if folder.join("Cargo.toml").is_file() {
+                rustdoc.arg(format!("-pswitchyard-{}", folder.file_name().unwrap_or_default().display()));
+            }
+        }
+        // The format is not stable, so a stable rustdoc writes it only on this request.
+        run(rustdoc.env("RUSTC_BOOTSTRAP", "1").env("RUSTDOCFLAGS", FLAGS))?;
+        let mut crates = BTreeMap::new();
+        for file in files(&target(root).join("doc"))?.iter().filter(|file| file.extension() == Some("json".as_ref())) {
+            let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+            crates.insert(name, serde_json::from_slice(&fs::read(file)?)?);
+        }
+        Ok(Self(crates))
+    }
+
+    pub fn root(&self, name: &str) -> Result<Item<'_>> {
+        let home = self.0.get(name).with_context(|| format!("rustdoc wrote nothing for {name}"))?;
+        Ok(Item { home, value: &home["index"][home["root"].to_string()] })
+    }
+
+    /// What `id` means where `from` is defined; `None` for an item of another project.
+    pub fn resolve<'a>(&'a self, from: Item<'a>, id: &Value) -> Option<Item<'a>> {
+        from.child(id).filter(|item| item.value["crate_id"] == 0).or_else(|| {
+            let wanted = &from.home["paths"][id.to_string()];
+            let home = self.0.get(wanted["path"][0].as_str()?)?;
+            let is_it = |it: &Value| it["path"] == wanted["path"] && it["kind"] == wanted["kind"];
+            let (id, _) = home["paths"].as_object()?.iter().find(|(_, it)| is_it(it))?;
+            Some(Item { home, value: home["index"].get(id)? })
+        })
+    }
+
+    /// Adds every promised path below a module.
+    pub fn walk<'a>(&'a self, module: Item<'a>, path: &str, found: &mut Vec<(String, Item<'a>)>) {
+        for child in module.children(&module.inner().1["items"]).filter(|child| child.is_promised()) {
+            let (name, item) = match child.inner() {
+                ("use", import) => {
+                    let Some(item) = self.resolve(child, &import["id"]).filter(|item| !item.is_hidden()) else {
+                        continue;
+                    };
+                    if import["is_glob"] == true {
+                        self.walk(item, path, found);
+                        continue;
+                    }
+                    (import["name"].as_str().unwrap_or_default(), item)
+                }
+                _ => (child.name(), child),
+            };
+            let path = format!("{path}::{name}");
+            if item.inner().0 == "module" {
+                self.walk(item, &path, found);
+            }
+            found.push((path, item));
+        }
+    }
+}
+
+impl<'a> Item<'a> {
+    /// The same for all paths of one item.
+    pub fn key(self) -> *const Value {
+        self.value
+    }
+
+    pub fn name(self) -> &'a str {
+        self.value["name"].as_str().unwrap_or_default()
+    }
+
+    /// Its kind, such as `struct`, and what is known of that kind.
+    pub fn inner(self) -> (&'a str, &'a Value) {
+        let inner = self.value["inner"].as_object().and_then(|inner| inner.iter().next());
+        inner.map_or(("", &Value::Null), |(kind, value)| (kind, value))
+    }
+
+    pub fn child(self, id: &Value) -> Option<Self> {
+        Some(Self { value: self.home["index"].get(id.to_string())?, ..self })
+    }
+
+    pub fn children(self, ids: &'a Value) -> impl Iterator<Item = Self> {
+        list(ids).iter().filter_map(move |id| self.child(id))
+    }
+
+    pub fn is_hidden(self) -> bool {
+        self.has_attribute("doc(hidden)")
+    }
+
+    /// Variants and their fields have the visibility of their enum.
+    pub fn is_promised(self) -> bool {
+        !self.is_hidden() && (self.value["visibility"] == "public" || self.value["visibility"] == "default")
+    }
+
+    pub fn is_open(self) -> bool {
+        self.has_attribute("non_exhaustive")
+    }
+
+    fn has_attribute(self, word: &str) -> bool {
+        self.value["attrs"].to_string().contains(word)
+    }
+}
