@@ -16,7 +16,7 @@ use std::hint::black_box;
 use switchyard::clock::{Duration, Time};
 use switchyard::dist::Sampler;
 use switchyard::ids::Seq;
-use switchyard::pending::{Pending, Rank};
+use switchyard::pending::{EventQueue, Rank};
 use switchyard::rng::Rng;
 use switchyard::scenario::{Distribution, Scenario};
 use switchyard::session::EVENTS_MAX;
@@ -143,8 +143,8 @@ fn bare_timers() -> u64 {
 /// The same with the pending set.
 fn pending_timers() -> u64 {
     let mut rng = Rng::stream(1, "timers");
-    let mut pending = Pending::default();
-    let set = |pending: &mut Pending<u32>, at, timer| pending.set(Time(at), Rank::Timer, timer);
+    let mut pending = EventQueue::default();
+    let set = |pending: &mut EventQueue<u32>, at, timer| pending.set(Time(at), Rank::Timer, timer);
     let mut ids: Vec<_> = (0..TIMERS as u32).map(|timer| set(&mut pending, rng.below(1 << 30), timer)).collect();
     let (mut now, mut fired) = (0, 0);
     for step in 0..TIMERS {

@@ -114,7 +114,7 @@ enum Command {
     /// List policies, protocols, built-in scenarios and experiments, import formats or metrics
     List {
         /// What to list
-        what: list::What,
+        what: list::Listing,
         /// Print JSON
         #[arg(long)]
         json: bool,
@@ -199,7 +199,7 @@ pub fn main() -> ExitCode {
     match done {
         Ok(code) => code,
         Err(error) => {
-            output::say(format_args!("error: {error:#}"));
+            output::eprint_line(format_args!("error: {error:#}"));
             ExitCode::FAILURE
         }
     }

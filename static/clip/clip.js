@@ -1,4 +1,4 @@
-// Still figures as the frames of a clip, for web/src/sheets/export/clip.rs. Nothing here waits for the clock.
+// Still figures as the frames of a clip, for web/src/dialogs/export/clip.rs. Nothing here waits for the clock.
 
 /** Frames in a second. A GIF counts in hundredths of a second, so this divides 100. */
 const RATE = 20;

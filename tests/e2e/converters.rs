@@ -10,7 +10,7 @@ use std::{
     process::{Command, Stdio},
 };
 use switchyard_picture::embed::{
-    Wanted,
+    EmbedOptions,
     snippet::{Form, Snippet},
 };
 use xtask::{
@@ -27,7 +27,7 @@ use crate::harness::{Page, root, visit};
 fn lesson(site: &str) -> Result<String> {
     let asked = [("scenario", "leader-crash"), ("views", "stage,lanes"), ("at", "3s"), ("language", "en")];
     let value = |key: &str| asked.iter().find(|(name, _)| *name == key).map(|(_, value)| (*value).to_owned());
-    let wanted = Wanted::read(value).map_err(|error| anyhow::anyhow!(error))?;
+    let wanted = EmbedOptions::read(value).map_err(|error| anyhow::anyhow!(error))?;
     let snippet = Snippet {
         form: Form::Element,
         wanted: &wanted,

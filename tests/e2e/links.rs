@@ -11,8 +11,8 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use switchyard::{builtin, lab::Subject, link};
-use switchyard_picture::embed::Wanted;
+use switchyard::{builtin, lab::LabInput, link};
+use switchyard_picture::embed::EmbedOptions;
 use url::Url;
 use xtask::{files::files, site};
 
@@ -70,7 +70,7 @@ impl Site {
             Some(said::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
             Some(said::Program::Playground) if link::is_link(&fragment) => drop(link::decode(&fragment)?),
             Some(said::Program::Laboratory) if !fragment.is_empty() => {
-                Subject::open(&fragment).map_err(anyhow::Error::msg)?;
+                LabInput::open(&fragment).map_err(anyhow::Error::msg)?;
             }
             Some(said::Program::Embed) => {
                 let said = [to.fragment(), to.query()].map(|text| text.unwrap_or_default().as_bytes());
@@ -78,7 +78,7 @@ impl Site {
                     let mut pairs = said.iter().flat_map(|text| url::form_urlencoded::parse(text));
                     pairs.find(|(name, _)| name == key).map(|(_, value)| value.into_owned())
                 };
-                let wanted = Wanted::read(value).map_err(anyhow::Error::msg)?;
+                let wanted = EmbedOptions::read(value).map_err(anyhow::Error::msg)?;
                 wanted.open().map_err(anyhow::Error::msg)?;
             }
             _ => ensure!(

@@ -5,7 +5,7 @@ use crate::resilience::is_accessible;
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
-use switchyard::{builtin, clock::Time, link, scenario::Scenario, subject::Subject};
+use switchyard::{builtin, clock::Time, link, scenario::Scenario, subject::PictureKind};
 use switchyard_picture::{player::Player, subject::Picture, text::Lang};
 
 /// A scenario of each subject, and a moment in milliseconds at which its knob matters.
@@ -45,7 +45,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             let (scenario, at) = (builtin::scenario(key).context("it is built in")?, Time(millis * 1_000));
             let link = link::encode(&scenario, &[], at, None);
             page.ask::<String>("return location.hash = arguments[0]", vec![json!(link)]).await?;
-            shows(page, Subject::of(&scenario).key()).await?;
+            shows(page, PictureKind::of(&scenario).key()).await?;
             let before = description(scenario.clone(), at)?;
             page.says("description", &[&before]).await?;
             let knob = Picture::of(&scenario).and_then(|it| (it.knob)(&scenario, Lang::En)).context("it has a knob")?;

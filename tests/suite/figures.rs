@@ -11,22 +11,22 @@ use std::path::{Path, PathBuf};
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::{Scenario, from_text};
-use switchyard_diagram::svg::{Ink, Pen};
+use switchyard_diagram::svg::{Colour, SvgBuilder};
 use switchyard_picture::player::Player;
-use switchyard_picture::still::{Dress, Kind, Request, draw};
+use switchyard_picture::still::{ColourScheme, Kind, Request, draw};
 use switchyard_picture::subject::{Canvas, Picture};
 use switchyard_picture::text::Lang;
 use switchyard_support::scope::cases;
 use switchyard_tests::soak::progress;
 
 /// Runs with their moments in milliseconds, dresses and languages.
-const RUNS: [(&str, u64, Dress, Lang); 6] = [
-    ("playground", 22_500, Dress::Light, Lang::En),
-    ("leader-crash", 10_150, Dress::Light, Lang::Zh),
-    ("partition", 6_000, Dress::Dark, Lang::En),
-    ("convoy-fcfs", 25_000, Dress::Print, Lang::En),
-    ("first-election", 180, Dress::Light, Lang::En),
-    ("rolling-update", 12_000, Dress::Light, Lang::En),
+const RUNS: [(&str, u64, ColourScheme, Lang); 6] = [
+    ("playground", 22_500, ColourScheme::Light, Lang::En),
+    ("leader-crash", 10_150, ColourScheme::Light, Lang::Zh),
+    ("partition", 6_000, ColourScheme::Dark, Lang::En),
+    ("convoy-fcfs", 25_000, ColourScheme::Print, Lang::En),
+    ("first-election", 180, ColourScheme::Light, Lang::En),
+    ("rolling-update", 12_000, ColourScheme::Light, Lang::En),
 ];
 
 fn figure(key: &str, millis: u64, request: &Request) -> String {
@@ -35,10 +35,10 @@ fn figure(key: &str, millis: u64, request: &Request) -> String {
 }
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
-    RUNS.iter().flat_map(|(key, millis, dress, lang)| {
+    RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
         let has_picture = Picture::of(&builtin::scenario(key).expect("it is built in")).is_some();
         Kind::ALL.into_iter().filter(move |kind| has_picture || *kind != Kind::Subject).map(move |kind| {
-            let request = Request { kind, dress: *dress, lang: *lang, ..Request::default() };
+            let request = Request { kind, colour_scheme: *colour_scheme, lang: *lang, ..Request::default() };
             (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
         })
     })
@@ -135,10 +135,10 @@ fn try_picture(scenario: Scenario) {
     let look = |player: &mut Player| {
         let frame = player.frame();
         for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {
-            let mut pen = Pen::new(Dress::Light);
+            let mut pen = SvgBuilder::new(ColourScheme::Light);
             (picture.draw)(&mut pen, &Canvas::new(&frame, lang, size));
             let said = (picture.caption)(&frame, lang).said + &(picture.describe)(&frame, lang).concat();
-            assert!(!pen.finish(size, Ink::Stage, "en", "", &said).contains("NaN"), "{said}");
+            assert!(!pen.finish(size, Colour::Stage, "en", "", &said).contains("NaN"), "{said}");
         }
     };
     let choices = (picture.knob)(&scenario, Lang::En).map(|knob| knob.choices).unwrap_or_default();

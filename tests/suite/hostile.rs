@@ -18,7 +18,7 @@ use switchyard::clock::Time;
 use switchyard::link::{self, Link};
 use switchyard::scenario::{Input, Policies, Scenario, Step};
 use switchyard::session::Session;
-use switchyard_picture::embed::Wanted;
+use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::talk::{self, Order};
 use switchyard_picture::player::Player;
 
@@ -159,13 +159,13 @@ fn attributes_sent() -> impl Strategy<Value = Vec<(&'static str, String)>> {
 fn attributes_give_a_clear_error_or_a_valid_state() {
     all(CASES, &attributes_sent(), |sent| {
         let value = |key: &str| sent.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
-        let wanted = match Wanted::read(value) {
+        let wanted = match EmbedOptions::read(value) {
             Ok(wanted) => wanted,
             Err(error) => return refused(&error),
         };
         prop_assert!(wanted.embed.stage || wanted.embed.panel.is_some());
         prop_assert!((44..2_000).contains(&wanted.embed.height(600.0)));
-        match (Wanted { at: wanted.at.map(|at| at.min(FOLLOWED)), ..wanted.clone() }).open() {
+        match (EmbedOptions { at: wanted.at.map(|at| at.min(FOLLOWED)), ..wanted.clone() }).open() {
             Ok((player, ui)) => {
                 prop_assert!(wanted.autoplay || !player.playing());
                 prop_assert_eq!(ui.embed, Some(wanted.embed));

@@ -15,7 +15,7 @@ type Sources = BTreeMap<Module, String>;
 
 #[test]
 fn the_page_stands_in_layers() {
-    let layers = ["state", "widgets", "boards", "stage", "panels", "inspector", "sheets", "shell", "modes"];
+    let layers = ["state", "widgets", "boards", "stage", "panels", "inspector", "dialogs", "shell", "modes"];
     assert_eq!(faults(&read("../web/src"), &layers), [""; 0]);
 }
 

@@ -2,7 +2,7 @@
 
 use crate::browser;
 use js_sys::Object;
-use switchyard_picture::embed::Wanted;
+use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::library;
 use switchyard_picture::text::Lang;
 use wasm_bindgen::JsValue;
@@ -126,7 +126,7 @@ pub fn is_embedded() -> bool {
 ///
 /// # Errors
 /// The first parameter that is not as it should be.
-pub fn wanted() -> Result<Wanted, String> {
+pub fn wanted() -> Result<EmbedOptions, String> {
     let location = browser::window().map(|window| window.location());
     let text = |part: Option<String>| part.unwrap_or_default();
     let params = |text: &str| UrlSearchParams::new_with_str(text.trim_start_matches(['?', '#'])).ok();
@@ -137,5 +137,5 @@ pub fn wanted() -> Result<Wanted, String> {
         params(&text(location.as_ref().and_then(|place| place.search().ok()))),
     ];
     let value = |key: &str| [&own, &hash, &search].into_iter().flatten().find_map(|params| params.get(key));
-    Wanted::read(value)
+    EmbedOptions::read(value)
 }

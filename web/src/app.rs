@@ -9,7 +9,7 @@ mod database;
 mod embedding;
 mod files;
 mod jobs;
-mod keeping;
+mod autosave;
 mod knob;
 mod past;
 mod present;
@@ -17,8 +17,20 @@ mod racing;
 mod protocols;
 mod script;
 
-use crate::background::{Background, News};
+use crate::background::{Background, WorkerMessage};
 use crate::browser::Resizing;
+use crate::dialogs::branches::Branches;
+use crate::dialogs::columns::columns;
+use crate::dialogs::database::database;
+use crate::dialogs::editor::Editor;
+use crate::dialogs::embed::EmbedDialog;
+use crate::dialogs::export::Export;
+use crate::dialogs::help::help;
+use crate::dialogs::maker::Maker;
+use crate::dialogs::menu::menu;
+use crate::dialogs::palette::Palette;
+use crate::dialogs::saved::Saved;
+use crate::dialogs::stops::Stops;
 use crate::inspector::inspector;
 use crate::modes::cluster::{cluster, leaves_key_to};
 use crate::modes::compare::compare;
@@ -29,18 +41,6 @@ use crate::modes::protocols::{Chooser, notice, protocols};
 use crate::modes::race::race;
 use crate::modes::script::desk;
 use crate::panels::panels;
-use crate::sheets::branches::Branches;
-use crate::sheets::columns::columns;
-use crate::sheets::database::database;
-use crate::sheets::editor::Editor;
-use crate::sheets::embed::Dialog;
-use crate::sheets::export::Export;
-use crate::sheets::help::help;
-use crate::sheets::maker::Maker;
-use crate::sheets::menu::menu;
-use crate::sheets::palette::Palette;
-use crate::sheets::saved::Saved;
-use crate::sheets::stops::Stops;
 use crate::shell::announcer::Announcer;
 use crate::shell::files::{carries, open_dropped};
 use crate::shell::headline::headline;
@@ -52,20 +52,20 @@ use crate::shell::transport::transport;
 use crate::stage::paint::Painter;
 use crate::stage::picture::PicturePainter;
 use crate::stage::stage;
-use crate::state::action::Situation;
+use crate::state::action::ActionContext;
 use crate::state::columns::{Mapping, Request as ColumnsRequest};
 use crate::state::tiles::Tiles;
-use crate::state::{Banner, Command, Layout, Mode, Pane, Scene, Sheet, Subject, Ui};
+use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, Scene, Selected, Ui};
 use crate::widgets::field::field_link;
 use crate::widgets::notes;
 use crate::widgets::pulse::Pulse;
 use crate::widgets::script::halt;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{address, browser, crash_box};
+use autosave::Autosave;
 use embedding::Embedding;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
-use keeping::Keeper;
 use std::rc::Rc;
 use switchyard::clock::Duration;
 use switchyard_picture::embed::talk::Order;
@@ -113,7 +113,7 @@ pub enum Msg {
     /// The browser should keep where we are.
     Keep,
     /// The background worker told something.
-    News(News),
+    News(WorkerMessage),
     /// The page around this one wants something: the number of the order, and what.
     Order(f64, Order),
 }
@@ -129,6 +129,28 @@ enum Stages {
     Two,
     /// A ring for each protocol.
     Protocols,
+}
+
+/// The stages that were drawn last.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Drawn {
+    stages: Stages,
+    is_presented: bool,
+    has_editor: bool,
+}
+
+/// All that decides where things stand on the stage.
+#[derive(PartialEq)]
+struct StageGeometry {
+    run: u32,
+    workers: usize,
+    classes: usize,
+    pane: Pane,
+    lang: Lang,
+    theme: Theme,
+    is_playing: bool,
+    shows_details: bool,
+    has_selection: bool,
 }
 
 /// The page.
@@ -147,8 +169,7 @@ pub struct App {
     picture_ms: f64,
     pulse: Pulse,
     resizing: Option<Resizing>,
-    /// What was drawn last, whether it was presented, and whether it stood beside the script editor.
-    stages: (Stages, [bool; 2]),
+    drawn: Drawn,
     _listeners: Vec<EventListener>,
     /// The time of the last animation frame in microseconds; `None` while time stands still.
     last_us: Option<u64>,
@@ -158,8 +179,8 @@ pub struct App {
     resting_ms: f64,
     /// Where many workers stand on the stage.
     tiles: Tiles,
-    /// What the tracks were last measured for.
-    layout: (u32, usize, usize, Pane, Lang, Theme, [bool; 3]),
+    /// What the stage was last measured for; `None` when it must be measured again.
+    measured: Option<StageGeometry>,
     /// True when time was stopped because the tab was hidden.
     resume: bool,
     address: Option<Timeout>,
@@ -174,7 +195,7 @@ pub struct App {
     embedding: Embedding,
     /// True when something was done to the run from the inspector: what had the focus there may be gone.
     refocus: bool,
-    keeper: Keeper,
+    keeper: Autosave,
     /// Hears when the whole screen is taken back, while the run is presented.
     screen: Option<EventListener>,
 }
@@ -193,7 +214,7 @@ impl Component for App {
         if ui.embed.is_none() && browser::motion_is_unwelcome() {
             player.set_playing(false);
         }
-        player.attune(ui.eased(), ui.calm(), ui.present.is_some());
+        player.set_easing(ui.eased(), ui.calm(), ui.present.is_some());
         let frame = player.frame();
         let embedded = ui.embed.is_some();
         let app = Self {
@@ -208,14 +229,14 @@ impl Component for App {
             picture_ms: 0.0,
             pulse: Pulse::new(cx.link().callback(Msg::Tick)),
             resizing: None,
-            stages: (Stages::None, [false; 2]),
+            drawn: Drawn { stages: Stages::None, is_presented: false, has_editor: false },
             _listeners: listeners(cx, embedded),
             last_us: None,
             panels_ms: 0.0,
             drawing_ms: 0.0,
             resting_ms: PANELS_EVERY_MS,
             tiles: Tiles::new(cx.link().callback(|()| Msg::Moved)),
-            layout: (u32::MAX, 0, 0, Pane::Stage, Lang::En, Theme::Auto, [false; 3]),
+            measured: None,
             resume: false,
             address: None,
             written: address::fragment(),
@@ -225,10 +246,10 @@ impl Component for App {
             announcer: Announcer::default(),
             embedding,
             refocus: false,
-            keeper: Keeper::default(),
+            keeper: Autosave::default(),
             screen: None,
         };
-        app.dress();
+        app.apply_theme();
         app
     }
 
@@ -239,8 +260,8 @@ impl Component for App {
         match msg {
             Msg::Tick(ms) => return self.tick(cx, ms),
             Msg::Resized => {
-                self.layout.0 = u32::MAX;
-                if self.stages.0 == Stages::Picture {
+                self.measured = None;
+                if self.drawn.stages == Stages::Picture {
                     // Pictures read the world too, which has run on since the last frame.
                     self.frame = self.player.frame();
                 }
@@ -281,16 +302,16 @@ impl Component for App {
                 return false;
             }
             Msg::Command(command) => {
-                self.refocus = matches!(*command, Command::Act(_))
+                self.refocus = matches!(*command, Command::ApplyInput(_))
                     && browser::focused()
                         .is_some_and(|focused| focused.matches(".side :focus-visible").unwrap_or(false));
                 self.change(cx, *command);
             }
             Msg::Do(action) => {
-                let situation = Situation::of(&self.frame, &self.ui);
+                let situation = ActionContext::of(&self.frame, &self.ui);
                 match situation.command(action) {
                     Ok(command) => self.change(cx, command),
-                    Err(reason) => self.say(cx, reason),
+                    Err(reason) => self.show_note(cx, reason),
                 }
             }
             Msg::Hidden(hidden) => {
@@ -303,12 +324,12 @@ impl Component for App {
             }
             Msg::Readdressed if self.ui.embed.is_some() => return false,
             Msg::Readdressed => self.follow_address(cx),
-            Msg::Order(id, order) => self.obey(cx, id, order),
+            Msg::Order(id, order) => self.execute(cx, id, order),
             Msg::News(news) => self.hear(news),
         }
         self.drawing_ms = browser::now_ms();
         let branch = self.frame.branch;
-        self.player.attune(self.ui.eased(), self.ui.calm(), self.ui.present.is_some());
+        self.player.set_easing(self.ui.eased(), self.ui.calm(), self.ui.present.is_some());
         self.frame = self.player.frame();
         if self.frame.branch != branch {
             // Another history: what was picked may be another event there.
@@ -324,41 +345,41 @@ impl Component for App {
     fn view(&self, _cx: &Context<Self>) -> Html {
         let (frame, ui, emit, tiles) = (self.frame.clone(), Rc::clone(&self.ui), self.emit.clone(), self.tiles.clone());
         let scene = Scene { frame, ui, emit, tiles };
-        let sheet = match self.ui.sheet {
+        let dialog = match self.ui.dialog {
             // The view of a cluster lays its own.
-            Sheet::None | Sheet::Cluster => html! {},
-            Sheet::Help => help(&scene),
-            Sheet::Menu => menu(&scene),
-            Sheet::Editor => html! { <Editor ..scene.clone() /> },
-            Sheet::Branches => html! { <Branches ..scene.clone() /> },
-            Sheet::Stops => html! { <Stops ..scene.clone() /> },
-            Sheet::Export => html! { <Export ..scene.clone() /> },
-            Sheet::Embed => html! { <Dialog ..scene.clone() /> },
-            Sheet::Maker => html! { <Maker ..scene.clone() /> },
-            Sheet::Palette => html! { <Palette ..scene.clone() /> },
-            Sheet::Protocols => html! { <Chooser ..scene.clone() /> },
-            Sheet::Database => database(&scene),
-            Sheet::Columns => columns(&scene),
-            Sheet::Saved => html! { <Saved ..scene.clone() /> },
+            Dialog::None | Dialog::Cluster => html! {},
+            Dialog::Help => help(&scene),
+            Dialog::Menu => menu(&scene),
+            Dialog::Editor => html! { <Editor ..scene.clone() /> },
+            Dialog::Branches => html! { <Branches ..scene.clone() /> },
+            Dialog::Stops => html! { <Stops ..scene.clone() /> },
+            Dialog::Export => html! { <Export ..scene.clone() /> },
+            Dialog::Embed => html! { <EmbedDialog ..scene.clone() /> },
+            Dialog::Maker => html! { <Maker ..scene.clone() /> },
+            Dialog::Palette => html! { <Palette ..scene.clone() /> },
+            Dialog::Protocols => html! { <Chooser ..scene.clone() /> },
+            Dialog::Database => database(&scene),
+            Dialog::Columns => columns(&scene),
+            Dialog::Saved => html! { <Saved ..scene.clone() /> },
         };
         let is_covered = self.ui.race.is_some() || self.frame.beside.is_some() || self.ui.writing.is_some();
         let (embed, task) = (self.ui.embed, self.ui.task.as_ref().filter(|_| !is_covered));
         if let Some(room) = self.ui.present {
             return html! {
-                <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
+                <div class="page" data-shows_details="true" data-playing={self.frame.playing.to_string()}>
                     <Stylesheet text={self.ui.selection().style()} />
                     { notice(&scene) }{ halt(&scene) }
                     { present(&scene, room) }
-                    { sheet }
+                    { dialog }
                     { banner(&scene) }
                     { note(&scene) }
                 </div>
             };
         }
         // Panels and inspector wait until they are asked for; what is selected is always told.
-        let closer = self.ui.closer() && !self.ui.shows_protocols(&self.frame);
+        let shows_details = self.ui.shows_details() && !self.ui.shows_protocols(&self.frame);
         // A figure in another page keeps its sizes, whatever is picked in it.
-        let dense = closer && (embed.is_none() || task.is_some());
+        let dense = shows_details && (embed.is_none() || task.is_some());
         let mode = Mode::of(&self.frame, &self.ui);
         let shown = match mode {
             Mode::Cluster(dump) => html! { <>{ cluster(&scene, dump) }</> },
@@ -368,7 +389,7 @@ impl Component for App {
             Mode::Script(writing) => html! {
                 <>
                     { desk(&scene, writing) }
-                    if embed.is_none() && self.ui.subject != Subject::System { { inspector(&scene) } }
+                    if embed.is_none() && self.ui.subject != Selected::System { { inspector(&scene) } }
                 </>
             },
             Mode::Protocols => html! {
@@ -382,13 +403,13 @@ impl Component for App {
                     if embed.is_none() && task.is_none() { { headline(&scene) } }
                     if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
                     if let Some(task) = task { { exercise::beside(&scene, task) } }
-                    if embed.is_none() && (closer || self.ui.subject != Subject::System) { { inspector(&scene) } }
-                    if embed.map_or(closer, |embed| embed.panel.is_some()) { { panels(&scene) } }
+                    if embed.is_none() && (shows_details || self.ui.subject != Selected::System) { { inspector(&scene) } }
+                    if embed.map_or(shows_details, |embed| embed.panel.is_some()) { { panels(&scene) } }
                 </>
             },
         };
         html! {
-            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
+            <div class="page" data-shows_details={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
                 { notice(&scene) }{ halt(&scene) }{ notes::bar(&scene) }
@@ -401,12 +422,12 @@ impl Component for App {
                 if embed.is_some() { { embedding::foot(&scene) } }
                 <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.said }</p>
                 <Peek ..scene.clone() />
-                { sheet }
+                { dialog }
                 { banner(&scene) }
                 { offer(&scene) }
                 { note(&scene) }
                 if self.ui.dropping {
-                    <p class="drop">{ scene.say(Text::DropHere) }</p>
+                    <p class="drop">{ scene.translate(Text::DropHere) }</p>
                 }
             </div>
         }
@@ -414,7 +435,7 @@ impl Component for App {
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
-            self.look_back();
+            self.offer_closed_tab();
             self.tell(true);
             self.beat();
         }
@@ -429,12 +450,12 @@ impl Component for App {
             Mode::Protocols => Stages::Protocols,
             Mode::Script(_) | Mode::Run => one,
         };
-        let shown = (stages, [presents, self.ui.writing.is_some()]);
-        if shown != self.stages {
-            self.stages = shown;
+        let shown = Drawn { stages, is_presented: presents, has_editor: self.ui.writing.is_some() };
+        if shown != self.drawn {
+            self.drawn = shown;
             let resized = || cx.link().callback(|()| Msg::Resized);
             self.resizing = (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
-            self.layout.0 = u32::MAX;
+            self.measured = None;
         }
         if let Some(document) = browser::document() {
             // The lanes of protocols stand in the yard, and have painters of their own.
@@ -485,7 +506,7 @@ impl App {
                 self.painter_there.paint(&document, world, self.frame.reach, &self.tiles);
             }
             drop(session);
-            if self.stages.0 == Stages::Protocols && !self.player.lags() {
+            if self.drawn.stages == Stages::Protocols && !self.player.lags() {
                 self.paint_lanes(&document, false);
             }
         }
@@ -496,11 +517,11 @@ impl App {
             self.frame = self.player.frame();
             self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
         }
-        if !due && self.stages.0 == Stages::Picture && began >= self.picture_ms {
+        if !due && self.drawn.stages == Stages::Picture && began >= self.picture_ms {
             self.move_picture();
         }
         if !self.player.playing() {
-            self.tell_hit(cx);
+            self.show_hit(cx);
             // A run that was only watched to its end keeps the address with its name.
             if !self.frame.at_end() || switchyard::link::is_link(&self.written) || self.written.is_empty() {
                 self.address_later(cx);
@@ -535,19 +556,26 @@ impl App {
     fn paint(&mut self) {
         let Some(document) = browser::document() else { return };
         let view = &self.frame.view;
-        let Ui { pane, lang, .. } = *self.ui;
-        let theme = self.ui.dress();
-        let shown = [self.frame.playing, self.ui.closer(), self.ui.subject == Subject::System];
-        let layout = (self.frame.run, view.workers.len(), view.classes.len(), pane, lang, theme, shown);
-        let (now, is_new) = (view.now, layout != self.layout);
-        if self.stages.0 == Stages::Protocols {
+        let geometry = Some(StageGeometry {
+            run: self.frame.run,
+            workers: view.workers.len(),
+            classes: view.classes.len(),
+            pane: self.ui.pane,
+            lang: self.ui.lang,
+            theme: self.ui.shown_theme(),
+            is_playing: self.frame.playing,
+            shows_details: self.ui.shows_details(),
+            has_selection: self.ui.subject != Selected::System,
+        });
+        let (now, is_new) = (view.now, geometry != self.measured);
+        if self.drawn.stages == Stages::Protocols {
             self.paint_lanes(&document, is_new);
         }
-        if self.stages.0 == Stages::Picture {
+        if self.drawn.stages == Stages::Picture {
             self.picture.paint(&document, &self.frame, &self.ui, is_new);
         }
         if is_new {
-            self.layout = layout;
+            self.measured = geometry;
             self.painter.measure(&document);
             self.painter_there.measure(&document);
         }
@@ -560,11 +588,11 @@ impl App {
     }
 
     /// Language and theme, where style sheets and screen readers look for them.
-    fn dress(&self) {
+    fn apply_theme(&self) {
         let Some(root) = browser::root() else { return };
         // Well-formed names and values, which is all that the browser objects to.
         let _ = root.set_attribute("lang", self.ui.lang.tag());
-        let _ = match self.ui.dress() {
+        let _ = match self.ui.shown_theme() {
             Theme::Auto => root.remove_attribute("data-theme"),
             theme => root.set_attribute("data-theme", theme.key()),
         };
@@ -613,7 +641,7 @@ fn hover(scene: &Scene, over: bool) -> Callback<DragEvent> {
         // Leaving a part of the page for another part of it is not leaving.
         let over = over && carries(&event) || !over && event.related_target().is_some() && dropping;
         if over != dropping {
-            emit.emit(Command::Hover(over));
+            emit.emit(Command::DragFile(over));
         }
     })
 }
@@ -622,7 +650,7 @@ fn drop_file(scene: &Scene) -> Callback<DragEvent> {
     let emit = scene.emit.clone();
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
-        emit.emit(Command::Hover(false));
+        emit.emit(Command::DragFile(false));
         open_dropped(&event, emit.clone());
     })
 }
@@ -642,10 +670,10 @@ fn across(scene: &Scene, banner: &Banner) -> Html {
             <p><strong>{ &banner.title }</strong><span>{ &banner.detail }</span>
                 if !banner.field.is_empty() { { field_link(scene, &banner.field, "error-field") } }
                 if banner.offers_columns {
-                    <button class="plain boxed" data-testid="choose-columns" onclick={scene.on(Command::Columns(ColumnsRequest::Show))}>{ scene.say(Text::ColumnsTitle) }</button>
+                    <button class="plain boxed" data-testid="choose-columns" onclick={scene.on(Command::Columns(ColumnsRequest::Show))}>{ scene.translate(Text::ColumnsTitle) }</button>
                 }
             </p>
-            <button class="plain boxed" data-testid="dismiss" onclick={scene.on(Command::Dismiss)}>{ scene.say(Text::Dismiss) }</button>
+            <button class="plain boxed" data-testid="dismiss" onclick={scene.on(Command::DismissBanner)}>{ scene.translate(Text::Dismiss) }</button>
         </div>
     }
 }

@@ -4,7 +4,7 @@
 //! messages. A worker does one job after the other, and is ended at any moment: so there is nothing to be tidied up, and
 //! cancelling never waits.
 
-pub use switchyard_picture::worker::{Job, News, cluster};
+pub use switchyard_picture::worker::{Job, WorkerMessage, cluster};
 
 use cluster::Question;
 use js_sys::{Array, Promise, Uint8Array};
@@ -13,7 +13,7 @@ use switchyard::import::table::ColumnMap;
 use switchyard::race::{self, Curves};
 use switchyard::scenario::{Scenario, from_text};
 use switchyard_browser::Worker;
-use switchyard_picture::library::{self, Opened, Refusal};
+use switchyard_picture::library::{self, OpenError, Opened};
 use switchyard_picture::race::{Choice, settings};
 use switchyard_picture::worker::{NAME, Request, file};
 use wasm_bindgen::{JsCast, JsValue};
@@ -95,27 +95,28 @@ impl Background {
     ///
     /// # Errors
     /// Why there is no worker, in the browser's words.
-    pub fn start(job: &Job, tell: &Callback<News>) -> Result<Self, String> {
+    pub fn start(job: &Job, tell: &Callback<WorkerMessage>) -> Result<Self, String> {
         let started = Self::new(tell)?;
         started.ask(job).map(|()| started)
     }
 
-    fn new(tell: &Callback<News>) -> Result<Self, String> {
+    fn new(tell: &Callback<WorkerMessage>) -> Result<Self, String> {
         let (heard, failed) = (tell.clone(), tell.clone());
         let on_message = move |data: JsValue| match data.as_string().map(|text| from_text(&text)) {
-            None => heard.emit(News::Written(data.unchecked_into::<Array>().get(0).as_string().unwrap_or_default())),
-            Some(Ok(News::Ready)) => {}
+            None => heard
+                .emit(WorkerMessage::Written(data.unchecked_into::<Array>().get(0).as_string().unwrap_or_default())),
+            Some(Ok(WorkerMessage::Ready)) => {}
             Some(Ok(news)) => heard.emit(news),
-            Some(Err(error)) => heard.emit(News::Failed(error.to_string())),
+            Some(Err(error)) => heard.emit(WorkerMessage::Failed(error.to_string())),
         };
-        Worker::start(NAME, on_message, move |message| failed.emit(News::Failed(message))).map(Self)
+        Worker::start(NAME, on_message, move |message| failed.emit(WorkerMessage::Failed(message))).map(Self)
     }
 
     /// Asks the worker in `place`, which is started when it is not there yet.
     ///
     /// # Errors
     /// Why there is no worker, or why it does not take it, in the browser's words.
-    pub fn ask_in(place: &mut Option<Self>, job: &Job, tell: &Callback<News>) -> Result<(), String> {
+    pub fn ask_in(place: &mut Option<Self>, job: &Job, tell: &Callback<WorkerMessage>) -> Result<(), String> {
         match place {
             Some(there) => there.ask(job),
             None => Self::start(job, tell).map(|started| *place = Some(started)),
@@ -138,7 +139,7 @@ impl Background {
         place: &mut Option<Self>,
         question: &Question,
         files: &[File],
-        tell: &Callback<News>,
+        tell: &Callback<WorkerMessage>,
     ) -> Result<(), String> {
         match place {
             Some(there) => there,
@@ -165,14 +166,14 @@ pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Open
     let reply = Promise::new(&mut |resolve, reject| settle = Some((resolve, reject)));
     let (resolve, reject) = settle.expect("a promise calls its executor at once");
     let tell = Callback::from(move |news| match news {
-        News::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
-        News::Failed(why) => drop(reject.call1(&JsValue::NULL, &why.into())),
-        News::Ready | News::Progress(..) | News::Done(_) => {}
+        WorkerMessage::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
+        WorkerMessage::Failed(why) => drop(reject.call1(&JsValue::NULL, &why.into())),
+        WorkerMessage::Ready | WorkerMessage::Progress(..) | WorkerMessage::Done(_) => {}
     });
     let worker = Background::new(&tell)?;
     worker.request(&Request::Open(name.to_owned(), columns.cloned()), [Uint8Array::from(bytes).into()])?;
     let text = |value: JsValue| value.as_string().unwrap_or_default();
-    file::decode(&JsFuture::from(reply).await.map(text).map_err(|why| Refusal::from(text(why)))?)
+    file::decode(&JsFuture::from(reply).await.map(text).map_err(|why| OpenError::from(text(why)))?)
 }
 
 #[cfg(test)]
@@ -196,12 +197,12 @@ mod tests {
         assert_eq!(settings, asked);
         let mut sweep = race::Sweep::new(&read, &settings, rhos, seeds).unwrap();
         while !sweep.advance(u64::MAX).unwrap() {}
-        let text = serde_json::to_string(&News::Progress(0.25, sweep.curves())).unwrap();
+        let text = serde_json::to_string(&WorkerMessage::Progress(0.25, sweep.curves())).unwrap();
         match from_text(&text).unwrap() {
-            News::Progress(share, curves) => assert_eq!((share, curves), (0.25, sweep.curves())),
+            WorkerMessage::Progress(share, curves) => assert_eq!((share, curves), (0.25, sweep.curves())),
             _ => panic!("{text}"),
         }
-        assert!(matches!(from_text("\"Ready\"").unwrap(), News::Ready));
+        assert!(matches!(from_text("\"Ready\"").unwrap(), WorkerMessage::Ready));
         assert!(Plan { low: 0.9, ..plan }.loads().is_err());
     }
 }

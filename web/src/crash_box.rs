@@ -73,13 +73,13 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     let area = make("div", "crash", "")?;
     area.set_attribute("role", "alertdialog")?;
     area.set_attribute("data-testid", "crash-box")?;
-    area.append_child(&*make("h2", "", lang.say(Text::BrokenTitle))?)?;
-    area.append_child(&*make("p", "", lang.say(Text::BrokenText))?)?;
+    area.append_child(&*make("h2", "", lang.translate(Text::BrokenTitle))?)?;
+    area.append_child(&*make("p", "", lang.translate(Text::BrokenText))?)?;
     let text: HtmlTextAreaElement = make("textarea", "", "")?.unchecked_into();
     text.set_value(report);
     text.set_read_only(true);
     area.append_child(&text)?;
-    let copy = make("button", "plain boxed", lang.say(Text::CopyText))?;
+    let copy = make("button", "plain boxed", lang.translate(Text::CopyText))?;
     let on_copy = Closure::<dyn Fn()>::new(move || {
         text.select();
         // The text is selected, so that it can be copied by hand where this is refused.
@@ -88,7 +88,7 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     copy.add_event_listener_with_callback("click", on_copy.as_ref().unchecked_ref())?;
     on_copy.forget();
     area.append_child(&copy)?;
-    let reload = make("button", "plain", lang.say(Text::Reload))?;
+    let reload = make("button", "plain", lang.translate(Text::Reload))?;
     let on_reload = Closure::<dyn Fn()>::new(|| {
         if let Some(window) = browser::window() {
             let _ = window.location().reload();

@@ -15,7 +15,7 @@ mod worker;
 mod parts;
 pub mod resilience;
 
-use crate::state::{Command, Scene, Subject};
+use crate::state::{Command, Scene, Selected};
 use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
@@ -23,21 +23,21 @@ use yew::{Html, classes, html};
 /// The inspector.
 pub fn inspector(scene: &Scene) -> Html {
     let body = match scene.ui.subject {
-        Subject::System => system::system(scene),
-        Subject::Gateway => system::gateway(scene),
-        Subject::Control => system::control(scene),
-        Subject::Replica(id) => replica::replica(scene, id),
-        Subject::Worker(id) => worker::worker(scene, id),
-        Subject::Task(id) => html! { <task::TaskStory scene={scene.clone()} {id} /> },
-        Subject::Service(id) => service::service(scene, id),
-        Subject::Container(id) => html! { <container::ContainerStory scene={scene.clone()} {id} /> },
+        Selected::System => system::system(scene),
+        Selected::Gateway => system::gateway(scene),
+        Selected::Control => system::control(scene),
+        Selected::Replica(id) => replica::replica(scene, id),
+        Selected::Worker(id) => worker::worker(scene, id),
+        Selected::Task(id) => html! { <task::TaskStory scene={scene.clone()} {id} /> },
+        Selected::Service(id) => service::service(scene, id),
+        Selected::Container(id) => html! { <container::ContainerStory scene={scene.clone()} {id} /> },
     };
     // Where the inspector is a drawer, even the whole system can be closed.
-    let whole = scene.ui.subject == Subject::System;
+    let whole = scene.ui.subject == Selected::System;
     html! {
-        <section class="side" data-testid="inspector" aria-label={scene.say(Text::Inspector)}>
-            <button class={classes!("round", "aside-close", whole.then_some("narrow"))} aria-label={scene.say(Text::Close)}
-                title={scene.say(Text::Deselect)} onclick={scene.on(Command::Look(Subject::System))}>{ icon("close") }</button>
+        <section class="side" data-testid="inspector" aria-label={scene.translate(Text::Inspector)}>
+            <button class={classes!("round", "aside-close", whole.then_some("narrow"))} aria-label={scene.translate(Text::Close)}
+                title={scene.translate(Text::Deselect)} onclick={scene.on(Command::Select(Selected::System))}>{ icon("close") }</button>
             if let Some(asked) = scene.ui.why { <chain::Question scene={scene.clone()} {asked} /> }
             { body }
         </section>

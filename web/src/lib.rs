@@ -18,7 +18,7 @@
 //! | [`boards`] | dashboards of resilience, autoscaling and batch jobs, for stage and panels |
 //! | [`stage`] | gateway, control plane and workers, and the painter of messages |
 //! | [`panels`], [`inspector`] | the tabs under the stage; the details of what is selected |
-//! | [`sheets`] | modal dialogs |
+//! | [`dialogs`] | modal dialogs |
 //! | [`shell`] | top bar, headline, transport, tooltips, keyboard, files |
 //! | [`modes`] | race, comparison, protocols, jobs, cluster, exercise, script editor, presentation |
 //! | [`app`] | the root component: what each command changes |
@@ -36,7 +36,7 @@ pub mod boards;
 pub mod stage;
 pub mod panels;
 pub mod inspector;
-pub mod sheets;
+pub mod dialogs;
 pub mod shell;
 pub mod modes;
 pub mod app;

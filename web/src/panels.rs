@@ -12,7 +12,7 @@ mod terms;
 mod resilience;
 mod space_time;
 
-pub use services::{Standing, condition_text};
+pub use services::{ServiceHealth, condition_text};
 
 use crate::browser;
 use crate::state::{Command, Pane, Scene};
@@ -29,16 +29,16 @@ pub fn panels(scene: &Scene) -> Html {
         let current = ui.pane == pane;
         html! {
             <button class={classes!("tab", "phone", current.then_some("current"))} aria-pressed={current.to_string()}
-                data-testid={format!("tab-{}", pane.key())} onclick={scene.on(Command::Turn(pane))}>{ scene.say(label) }</button>
+                data-testid={format!("tab-{}", pane.key())} onclick={scene.on(Command::ShowPane(pane))}>{ scene.translate(label) }</button>
         }
     };
     html! {
-        <section class="panels" aria-label={scene.say(Text::Panels)}>
+        <section class="panels" aria-label={scene.translate(Text::Panels)}>
             { splitter::upper(scene) }
             <div class="strip">
                 { turn(Pane::Stage, Text::Stage) }
                 { turn(Pane::Details, Text::Details) }
-                <div class="tabs" role="tablist" aria-label={scene.say(Text::Panels)}>
+                <div class="tabs" role="tablist" aria-label={scene.translate(Text::Panels)}>
                     { for tabs(scene).iter().map(|tab| tab_button(scene, *tab)) }
                 </div>
                 if ui.layout.wide { { pin(scene) } }
@@ -47,7 +47,7 @@ pub fn panels(scene: &Scene) -> Html {
                 <div class="panel" role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", ui.tab.key())}>{ body(scene, ui.tab) }</div>
                 if let Some(tab) = beside {
                     { splitter::between(scene) }
-                    <section class="panel" id="panel-beside" data-testid="panel-beside" aria-label={scene.words().say(tab.label())}>{ body(scene, tab) }</section>
+                    <section class="panel" id="panel-beside" data-testid="panel-beside" aria-label={scene.words().translate(tab.label())}>{ body(scene, tab) }</section>
                 }
             </div>
         </section>
@@ -79,32 +79,32 @@ fn pin(scene: &Scene) -> Html {
             move |event| {
                 let key = browser::choice(&event);
                 let chosen = key.and_then(|key| Tab::of_key(&key));
-                emit.emit(Command::Pin(chosen));
+                emit.emit(Command::PinPanel(chosen));
             }
         };
         return html! {
             <span class="pin">
-                <select aria-label={scene.say(Text::PinnedPanel)} data-testid="pinned" {onchange}>
+                <select aria-label={scene.translate(Text::PinnedPanel)} data-testid="pinned" {onchange}>
                     { for others.map(|other| html! {
-                        <option key={other.key()} value={other.key()} selected={other == tab}>{ scene.words().say(other.label()) }</option>
+                        <option key={other.key()} value={other.key()} selected={other == tab}>{ scene.words().translate(other.label()) }</option>
                     }) }
                 </select>
-                <button class="plain boxed" data-testid="unpin" title={scene.say(Text::Unpin)} aria-label={scene.say(Text::Unpin)}
-                    onclick={scene.on(Command::Pin(None))}>{ "✕" }</button>
+                <button class="plain boxed" data-testid="unpin" title={scene.translate(Text::Unpin)} aria-label={scene.translate(Text::Unpin)}
+                    onclick={scene.on(Command::PinPanel(None))}>{ "✕" }</button>
             </span>
         };
     }
     let (emit, chosen) = (scene.emit.clone(), scene.ui.tab);
     let next = all(scene).into_iter().find(|tab| *tab != chosen);
     let onclick = move |_| {
-        emit.emit(Command::Pin(Some(chosen)));
+        emit.emit(Command::PinPanel(Some(chosen)));
         if let Some(next) = next {
-            emit.emit(Command::Show(next));
+            emit.emit(Command::ShowPanel(next));
         }
     };
     html! {
         <span class="pin">
-            <button class="plain boxed" data-testid="pin" title={scene.say(Text::PinHint)} {onclick}>{ icon("pin") }{ scene.say(Text::Pin) }</button>
+            <button class="plain boxed" data-testid="pin" title={scene.translate(Text::PinHint)} {onclick}>{ icon("pin") }{ scene.translate(Text::Pin) }</button>
         </span>
     }
 }
@@ -137,13 +137,13 @@ fn tab_button(scene: &Scene, tab: Tab) -> Html {
         };
         event.prevent_default();
         browser::focus(&format!("tab-{}", all[next].key()));
-        emit.emit(Command::Show(all[next]));
+        emit.emit(Command::ShowPanel(all[next]));
     };
     html! {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("tab-{}", tab.key())}
             data-testid={format!("tab-{}", tab.key())} aria-selected={current.to_string()} aria-controls="panel"
-            tabindex={if current { "0" } else { "-1" }} onclick={scene.on(Command::Show(tab))} {onkeydown}>
-            { scene.words().say(tab.label()) }
+            tabindex={if current { "0" } else { "-1" }} onclick={scene.on(Command::ShowPanel(tab))} {onkeydown}>
+            { scene.words().translate(tab.label()) }
         </button>
     }
 }

@@ -5,7 +5,7 @@
 //! nodes where its ledger is replicated. A scenario with a subject of its own shows that subject's [`picture`] instead.
 
 pub mod caption;
-mod look;
+mod style;
 mod dot;
 mod batch;
 mod swarm;
@@ -20,16 +20,16 @@ mod parts;
 
 use crate::boards::batch::board;
 use crate::boards::{elastic, resilience};
-use crate::state::{Command, Scene, Subject, about};
+use crate::state::{Command, Scene, Selected, about};
 use caption::Caption;
 use parts::{cut_mark, inspect};
 use switchyard::clock::SECOND;
 use switchyard::scenario::Binding;
 use switchyard::trace::{Event, EventKind, Site};
 use switchyard::view::{ContainerStatus, Health, QueueView};
-use switchyard_picture::layout::card::{Chip, Face, Room, crate_class};
+use switchyard_picture::layout::card::{CardSpace, Chip, WorkerModel, crate_class};
 use switchyard_picture::layout::ring::recorded;
-use switchyard_picture::layout::stage::{self, CENTRAL, FEW, MANY, policies_said, side_by_side};
+use switchyard_picture::layout::stage::{self, CENTRAL, FEW, MANY, policies_label, side_by_side};
 use switchyard_picture::layout::{cuts, message};
 use switchyard_picture::text::Text;
 use switchyard_picture::{numbers, wording};
@@ -39,7 +39,7 @@ use yew::{Html, classes, html};
 /// The stage.
 pub fn stage(scene: &Scene) -> Html {
     html! {
-        <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
+        <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
             if scene.ui.shows_picture(&scene.frame) { { picture::picture(scene) } } else {
                 { yard(scene) }
                 { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
@@ -47,7 +47,7 @@ pub fn stage(scene: &Scene) -> Html {
                 if scene.frame.view.metrics.batch.is_some() { { board(scene) } }
             }
             <Caption ..scene.clone() />
-            if (scene.ui.closer() || scene.ui.embed.is_some()) && !scene.ui.shows_picture(&scene.frame) { { legend(scene) } }
+            if (scene.ui.shows_details() || scene.ui.embed.is_some()) && !scene.ui.shows_picture(&scene.frame) { { legend(scene) } }
         </section>
     }
 }
@@ -59,9 +59,9 @@ pub fn yard(scene: &Scene) -> Html {
     let shown = view.workers.iter().filter(|worker| worker.health != Health::Removed);
     let mapped = shown.clone().count() > stage::CARDS;
     let (size, mut room) = match shown.clone().count() {
-        0..FEW => (Some("few"), Room::LARGE),
-        FEW..=MANY => (None, Room::SMALL),
-        _ => (Some("many"), Room::SMALL),
+        0..FEW => (Some("few"), CardSpace::LARGE),
+        FEW..=MANY => (None, CardSpace::SMALL),
+        _ => (Some("many"), CardSpace::SMALL),
     };
     if view.binding == Binding::Late {
         // No task waits at a worker: the queue stands in the middle.
@@ -76,12 +76,12 @@ pub fn yard(scene: &Scene) -> Html {
     // A lesson on consensus alone: no workload and no workers.
     let bare = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let hosting = !view.services.is_empty();
-    let stop = rove::stop(&scene.ui, shown.clone().map(|worker| Subject::Worker(worker.id)), None);
+    let stop = rove::stop(&scene.ui, shown.clone().map(|worker| Selected::Worker(worker.id)), None);
     html! {
         <div ~style={mapped.then(|| format!("--weight:{}px", numbers::decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
                 <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
                 <section class="sources">
-                    <h2>{ scene.say(Text::Arrivals) }</h2>
+                    <h2>{ scene.translate(Text::Arrivals) }</h2>
                     <div class="clients">
                         { for view.classes.iter().map(|class| html! {
                             <span key={class.id.0} class="client" data-site={format!("client-{}", class.id.0)}>
@@ -93,20 +93,20 @@ pub fn yard(scene: &Scene) -> Html {
                     { gateway(scene, cut_from(Site::Gateway)) }
                 </section>
                 <section class="plane">
-                    <h2>{ scene.say(Text::ControlPlane) }</h2>
+                    <h2>{ scene.translate(Text::ControlPlane) }</h2>
                     if view.control.is_empty() { { control(scene) } } else { { ring::ring(scene) } }
                     if view.binding == Binding::Late { { central(scene, &view.central) } }
                 </section>
                 <section class="workers">
-                    <h2>{ scene.say(Text::Workers) }</h2>
+                    <h2>{ scene.translate(Text::Workers) }</h2>
                     if mapped {
                         <field::Field ..scene.clone() />
                     } else {
                         <div class="grid" data-site="grid" data-group="" onkeydown={rove::keys} ~style={columns(shown.clone().count())}>
                             { for shown.map(|worker| html! {
-                                <WorkerCard key={worker.id.0} face={Face::of(worker, view, room, cut_from(Site::Worker(worker.id)))} lang={scene.ui.lang}
+                                <WorkerCard key={worker.id.0} face={WorkerModel::of(worker, view, room, cut_from(Site::Worker(worker.id)))} lang={scene.ui.lang}
                                     differs={scene.frame.contrast.workers.contains(&worker.id)} {side}
-                                    chosen={scene.ui.subject == Subject::Worker(worker.id)} stop={stop == Some(Subject::Worker(worker.id))} emit={scene.emit.clone()} />
+                                    chosen={scene.ui.subject == Selected::Worker(worker.id)} stop={stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
                             }) }
                         </div>
                     }
@@ -138,12 +138,12 @@ fn columns(workers: usize) -> String {
 
 fn gateway(scene: &Scene, cut: Option<String>) -> Html {
     let view = &scene.frame.view;
-    let [balancer, queue] = policies_said(view, scene.ui.lang);
-    let chosen = scene.ui.subject == Subject::Gateway;
+    let [balancer, queue] = policies_label(view, scene.ui.lang);
+    let chosen = scene.ui.subject == Selected::Gateway;
     html! {
         <button class={classes!("post", chosen.then_some("chosen"))} id={scene.frame.side.id("at-gateway")} data-site="gateway" data-about="gateway" data-testid="gateway"
-            aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Subject::Gateway)}>
-            <strong>{ scene.say(Text::Gateway) }{ cut_mark(cut.as_deref()) }</strong>
+            aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Selected::Gateway)}>
+            <strong>{ scene.translate(Text::Gateway) }{ cut_mark(cut.as_deref()) }</strong>
             <span>{ balancer }</span>
             <span>{ queue }</span>
             <span class="rate">{ scene.fill(Text::RateDone, &[&numbers::rate(view.metrics.throughput)]) }</span>
@@ -154,14 +154,14 @@ fn gateway(scene: &Scene, cut: Option<String>) -> Html {
 /// The control plane as one thing.
 fn control(scene: &Scene) -> Html {
     let view = &scene.frame.view;
-    let chosen = scene.ui.subject == Subject::Control;
+    let chosen = scene.ui.subject == Selected::Control;
     let (big, small) = recorded(view);
     html! {
         <button class={classes!("disc", chosen.then_some("chosen"))} id={scene.frame.side.id("at-ledger")} data-site="hub" data-about="ledger" data-testid="control"
-            aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Subject::Control)}>
-            <strong>{ scene.say(Text::Ledger) }</strong>
+            aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Selected::Control)}>
+            <strong>{ scene.translate(Text::Ledger) }</strong>
             <span class={classes!("big", (big.chars().count() > 7).then_some("long"))}>{ big }</span>
-            <span class="small">{ scene.say(small) }</span>
+            <span class="small">{ scene.translate(small) }</span>
         </button>
     }
 }
@@ -172,7 +172,7 @@ fn central(scene: &Scene, queue: &QueueView) -> Html {
     let containers = &scene.frame.view.containers;
     let pending = || containers.iter().filter(|container| container.status == ContainerStatus::Pending);
     let said = match queue.length + pending().count() {
-        0 => scene.say(Text::NoneWaitsHere).to_owned(),
+        0 => scene.translate(Text::NoneWaitsHere).to_owned(),
         count => scene.fill(Text::CentralQueue, &[&count.to_string()]),
     };
     html! {
@@ -180,13 +180,13 @@ fn central(scene: &Scene, queue: &QueueView) -> Html {
             <div class="slots">
                 { for queue.tasks.iter().take(CENTRAL).map(|task| Chip::of(task, now).marked(&scene.frame.view)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
-                        data-about={about(Subject::Task(chip.id))} aria-label={chip.name.clone()}
-                        onclick={scene.on(Command::Look(Subject::Task(chip.id)))} />
+                        data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()}
+                        onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
                 { for pending().take(CENTRAL).map(|container| html! {
                     <button key={format!("c{}", container.id.0)} class={format!("crate c-{} coming", container.service.0 % 8)} tabindex="-1"
-                        data-about={about(Subject::Container(container.id))} aria-label={container.name.clone()}
-                        onclick={scene.on(Command::Look(Subject::Container(container.id)))} />
+                        data-about={about(Selected::Container(container.id))} aria-label={container.name.clone()}
+                        onclick={scene.on(Command::Select(Selected::Container(container.id)))} />
                 }) }
             </div>
             <span class="small">{ said }</span>
@@ -200,7 +200,7 @@ fn crates(scene: &Scene) -> Html {
         [ContainerStatus::Pulling, ContainerStatus::Started, ContainerStatus::Ready, ContainerStatus::BackingOff];
     let item = |status: ContainerStatus| {
         html! {
-            <li><span class={format!("crate c-0 {}", crate_class(status))}></span>{ scene.say(wording::container::status_text(status)) }</li>
+            <li><span class={format!("crate c-0 {}", crate_class(status))}></span>{ scene.translate(wording::container::status_text(status)) }</li>
         }
     };
     html! { <>{ for shown.into_iter().map(item) }</> }
@@ -212,22 +212,22 @@ fn legend(scene: &Scene) -> Html {
     let mark = |class: &'static str, radius: &'static str, text: Text| {
         html! {
             <li><svg class="sample" viewBox="0 0 14 14" aria-hidden="true"><circle cx="7" cy="7" r={radius} {class} /></svg>
-                { scene.say(text) }</li>
+                { scene.translate(text) }</li>
         }
     };
     let sign = |path: &'static str, text: Text| {
         html! {
             <li class="rare"><svg class="sample" viewBox="-7 -7 14 14" aria-hidden="true"><circle r="4.5" class="reply" />
-                <path class="sign" d={path} /></svg>{ scene.say(text) }</li>
+                <path class="sign" d={path} /></svg>{ scene.translate(text) }</li>
         }
     };
     let health = |class: &'static str, text: Text| {
         html! {
-            <li class="rare"><span class={classes!("swatch", class)}></span>{ scene.say(text) }</li>
+            <li class="rare"><span class={classes!("swatch", class)}></span>{ scene.translate(text) }</li>
         }
     };
     html! {
-        <ul class="legend" tabindex="0" aria-label={scene.say(Text::Legend)}>
+        <ul class="legend" tabindex="0" aria-label={scene.translate(Text::Legend)}>
             if !view.services.is_empty() { { crates(scene) } }
             { mark("request", "5", Text::Request) }
             { mark("reply", "4.5", Text::Reply) }
@@ -241,9 +241,9 @@ fn legend(scene: &Scene) -> Html {
                 <li key={class.id.0}><span class={format!("chip c-{}", class.id.0 % 8)}></span>{ scene.frame.class_name(scene.ui.lang, class.id) }</li>
             }) }
             if !view.classes.is_empty() {
-                <li class="rare"><span class="chip c-0 age-2"></span>{ scene.say(Text::WaitsLong) }</li>
+                <li class="rare"><span class="chip c-0 age-2"></span>{ scene.translate(Text::WaitsLong) }</li>
             }
-            if view.metrics.clients().is_some() { <li><span class="chip c-0 age-3"></span>{ scene.say(Text::Abandoned) }</li> }
+            if view.metrics.clients().is_some() { <li><span class="chip c-0 age-3"></span>{ scene.translate(Text::Abandoned) }</li> }
             if view.workers.len() > stage::CARDS { { field::legend(scene) } }
             { health("crashed", Text::Crashed) }
             { health("paused", Text::Paused) }

@@ -27,5 +27,5 @@ pub use direction::Direction;
 pub use layout::Layout;
 pub use mode::Mode;
 pub use scene::{Scene, when};
-pub use selection::{Selection, Subject, about, about_entry, about_event, subject_of};
-pub use ui::{Banner, Pane, Sheet, Ui};
+pub use selection::{Selected, Selection, about, about_entry, about_event, subject_of};
+pub use ui::{Banner, Dialog, Pane, Ui};

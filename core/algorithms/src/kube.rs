@@ -50,7 +50,7 @@ pub mod image;
 mod profile;
 mod attempt;
 mod leaders;
-mod alone;
+mod node_local;
 mod funnel;
 mod tournament;
 mod index;

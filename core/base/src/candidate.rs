@@ -11,7 +11,7 @@ pub const CANDIDATES: usize = 8;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Candidate {
     /// What it was.
-    pub who: Who,
+    pub who: CandidateId,
     /// The number it was compared by; what it means is the policy's [`crate::policy::Measure`].
     #[serde(serialize_with = "whole")]
     pub score: i64,
@@ -29,10 +29,10 @@ fn whole<S: Serializer>(number: &i64, serializer: S) -> Result<S::Ok, S::Error> 
 
 /// What a candidate was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Who"))]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs)]
-pub enum Who {
+pub enum CandidateId {
     Task(TaskId),
     Node(NodeId),
     Container(ContainerId),
@@ -79,11 +79,11 @@ pub enum Verdict {
 impl Candidate {
     /// A node that was weighed; the caller marks the chosen one.
     pub fn node(node: NodeId, score: i64) -> Self {
-        Self { who: Who::Node(node), score, verdict: Verdict::Passed }
+        Self { who: CandidateId::Node(node), score, verdict: Verdict::Passed }
     }
 
     /// A task that was weighed; the caller marks the chosen one.
     pub fn task(task: TaskId, score: i64) -> Self {
-        Self { who: Who::Task(task), score, verdict: Verdict::Passed }
+        Self { who: CandidateId::Task(task), score, verdict: Verdict::Passed }
     }
 }

@@ -15,6 +15,9 @@ use crate::clock::Time;
 use crate::order::SliceQueue;
 use heap::{Entry, Heap};
 
+// The released name.
+pub use self::EventQueue as Pending;
+
 /// What comes first among things due at the same moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
@@ -80,7 +83,7 @@ const REACH: usize = 32;
 
 /// The timer that holds a slot.
 #[derive(Clone, Copy, Debug, Default)]
-struct Holder {
+struct SlotOwner {
     /// When it is due, and its order; all 0 in a free slot.
     at: u64,
     order: u64,
@@ -96,31 +99,31 @@ fn slot_of(order: u64) -> usize {
 
 /// A set of things due at moments.
 #[derive(Clone, Debug)]
-pub struct Pending<T> {
+pub struct EventQueue<T> {
     /// Invariant: its top is alive and was not reset.
     heap: Heap<T>,
     /// By [`Lane`]. Invariant: each ascends.
     lanes: [SliceQueue<Entry<T>>; 2],
-    /// The lane of the entry that [`Pending::peek`] showed last; `None` for the heap.
+    /// The lane of the entry that [`EventQueue::peek`] showed last; `None` for the heap.
     seen: Option<Lane>,
     /// How many entries are alive.
     len: usize,
     /// How many there were, at their place in an order.
     pushes: u64,
     /// By slot. Invariant: an entry with a slot is alive if and only if its holder has queued it.
-    holders: Vec<Holder>,
+    holders: Vec<SlotOwner>,
     free: Vec<u32>,
     dead: usize,
 }
 
-impl<T: Copy> Default for Pending<T> {
+impl<T: Copy> Default for EventQueue<T> {
     fn default() -> Self {
         let (heap, lanes) = (Heap::EMPTY, [SliceQueue::EMPTY; 2]);
         Self { heap, lanes, seen: None, len: 0, pushes: 0, holders: Vec::new(), free: Vec::new(), dead: 0 }
     }
 }
 
-impl<T: Copy> Pending<T> {
+impl<T: Copy> EventQueue<T> {
     /// Adds something that will not be cancelled.
     #[inline]
     pub fn push(&mut self, at: Time, rank: Rank, item: T) {
@@ -128,7 +131,7 @@ impl<T: Copy> Pending<T> {
         self.heap.insert(Entry { at: at.0, order, item });
     }
 
-    /// The same as [`Pending::push`], and faster when the entries of a lane come nearly in the order in which they are due.
+    /// The same as [`EventQueue::push`], and faster when the entries of a lane come nearly in the order in which they are due.
     #[doc(hidden)]
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn push_in(&mut self, lane: Lane, at: Time, item: T) {
@@ -165,17 +168,17 @@ impl<T: Copy> Pending<T> {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
         let slot = self.free.pop().unwrap_or_else(|| {
-            self.holders.push(Holder::default());
+            self.holders.push(SlotOwner::default());
             (self.holders.len() - 1) as u32
         });
         assert!(u64::from(slot) < NO_SLOT, "too many timers are pending");
         let order = self.next_order(rank) | u64::from(slot);
-        self.holders[slot as usize] = Holder { at: at.0, order, queued_at: at.0, queued: order };
+        self.holders[slot as usize] = SlotOwner { at: at.0, order, queued_at: at.0, queued: order };
         self.heap.insert(Entry { at: at.0, order, item });
         TimerId(order)
     }
 
-    /// The same as [`Pending::cancel`] and [`Pending::set`] with the rank and item that `id` was set with. A timeout that is put off
+    /// The same as [`EventQueue::cancel`] and [`EventQueue::set`] with the rank and item that `id` was set with. A timeout that is put off
     /// again and again stays where it is in the heap, until it surfaces there.
     #[doc(hidden)]
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
@@ -231,7 +234,7 @@ impl<T: Copy> Pending<T> {
         Some(self.pop_seen())
     }
 
-    /// Takes out what [`Pending::peek`] just showed; panics when it showed nothing.
+    /// Takes out what [`EventQueue::peek`] just showed; panics when it showed nothing.
     #[inline]
     pub fn pop_seen(&mut self) -> (Time, T) {
         self.len -= 1;
@@ -266,14 +269,14 @@ impl<T: Copy> Pending<T> {
     }
 
     #[inline]
-    fn holder(&self, id: TimerId) -> Option<&Holder> {
+    fn holder(&self, id: TimerId) -> Option<&SlotOwner> {
         self.holders.get(slot_of(id.0)).filter(|holder| holder.order == id.0)
     }
 
     /// Frees the slot that this order holds.
     #[inline]
     fn retire(&mut self, order: u64) {
-        self.holders[slot_of(order)] = Holder::default();
+        self.holders[slot_of(order)] = SlotOwner::default();
         self.free.push(slot_of(order) as u32);
     }
 
@@ -284,7 +287,7 @@ impl<T: Copy> Pending<T> {
             && let Some(holder) = self.holders.get_mut(slot_of(top.order)).filter(|holder| holder.order != top.order)
         {
             if holder.queued == top.order {
-                let Holder { at, order, .. } = *holder;
+                let SlotOwner { at, order, .. } = *holder;
                 (holder.queued_at, holder.queued) = (at, order);
                 self.heap.replace_top(Entry { at, order, ..top });
             } else {
@@ -311,7 +314,7 @@ mod tests {
 
     #[test]
     fn ties_come_out_by_rank_then_in_order() {
-        let mut pending = Pending::default();
+        let mut pending = EventQueue::default();
         for (at, rank, item) in [
             (5, Rank::Timer, 'e'),
             (5, Rank::Arrival, 'b'),
@@ -329,7 +332,7 @@ mod tests {
     #[test]
     fn agrees_with_a_sorted_list() {
         let mut rng = Rng::stream(1, "pending");
-        let (mut pending, mut alive, mut ids) = (Pending::default(), Vec::new(), Vec::new());
+        let (mut pending, mut alive, mut ids) = (EventQueue::default(), Vec::new(), Vec::new());
         let rank_of = |item: u32| [Rank::Arrival, Rank::Timer][item as usize % 2];
         for item in 0..20_000_u32 {
             // The queue fills and runs empty in turns.

@@ -83,7 +83,7 @@ impl Budget {
     }
 
     /// Allows no more than the status does, once the pods are counted.
-    pub fn heed_status(&mut self) {
+    pub fn apply_status(&mut self) {
         self.withheld = self.reported.as_ref().map_or(0, |(allowed, _)| (self.allowed() - allowed).max(0));
     }
 

@@ -49,7 +49,10 @@ pub use sentence::{Phrase, Sentence, fill, listed, span};
 pub use share::{LINK_PREFIX, Names, from_link, shared, to_link};
 pub use snapshot::{Refusal, Snapshot};
 pub use what_if::{Change, Move, Setback, SetbackKind, WhatIf};
-pub use why::{Bar, Row, Why, Zone};
+pub use why::{Bar, Explanation, Row, Zone};
+
+// The released name.
+pub use self::Explanation as Why;
 
 /// A made-up cluster of twelve nodes in three zones, with pods that are pending.
 pub const EXAMPLE: &str = switchyard_base::static_text!("clusters/shop.yaml");

@@ -126,7 +126,7 @@ impl Snapshot {
             }
             Err(Phrase::NoPodInManifest.with(&[&manifest.name]).into())
         })?;
-        snapshot.admission.equip_all(&mut snapshot.scheduler);
+        snapshot.admission.add_all_ports_and_volumes(&mut snapshot.scheduler);
         Ok((snapshot, pod))
     }
 }

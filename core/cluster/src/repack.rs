@@ -49,7 +49,7 @@ pub struct Kept {
 }
 
 /// Why a node stays, and the pod that holds it if one does.
-type Hold<'a> = (Option<&'a Pod>, Sentence);
+type Blocker<'a> = (Option<&'a Pod>, Sentence);
 
 impl Snapshot {
     /// Which nodes can be emptied within the disruption budgets, and by which moves.
@@ -120,7 +120,7 @@ impl Snapshot {
     }
 
     /// What holds a node for the cluster autoscaler holds it here.
-    fn may_empty(&self, id: NodeId) -> Result<(), Hold<'_>> {
+    fn may_empty(&self, id: NodeId) -> Result<(), Blocker<'_>> {
         if node::is_control_plane(self.node(id)) {
             return Err((None, Phrase::ControlPlane.with(&[])));
         }
@@ -148,7 +148,7 @@ impl Snapshot {
     }
 
     /// Moves all pods of a node and leaves it cordoned, or changes nothing.
-    fn empty(&self, scheduler: &mut Scheduler, id: NodeId) -> Result<Vec<(&Pod, NodeId)>, Hold<'_>> {
+    fn empty(&self, scheduler: &mut Scheduler, id: NodeId) -> Result<Vec<(&Pod, NodeId)>, Blocker<'_>> {
         let mut movers: Vec<&Pod> = self.movers(id).collect();
         order::sort_by_key(&mut movers, |pod| {
             let asked = |resource: &str| {

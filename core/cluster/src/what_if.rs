@@ -8,7 +8,7 @@ use super::detail::Detail;
 use super::pod::Controller;
 use super::sentence::{Phrase, Sentence, listed, span};
 use super::snapshot::{Refusal, Snapshot};
-use run::{Doubts, Run};
+use run::{Caveats, Run};
 use serde::{Deserialize, Serialize};
 
 /// The most pods that a change of replicas adds.
@@ -122,7 +122,7 @@ impl Snapshot {
     }
 }
 
-fn summary(result: &WhatIf, doubts: &Doubts) -> Vec<Sentence> {
+fn summary(result: &WhatIf, doubts: &Caveats) -> Vec<Sentence> {
     let failed = |kind| result.setbacks.iter().filter(|it| it.kind == kind).map(|it| it.pods.len()).sum::<usize>();
     let moved = result.moves.iter().filter(|it| it.from.is_some()).count();
     let counts = [
@@ -144,7 +144,7 @@ fn summary(result: &WhatIf, doubts: &Doubts) -> Vec<Sentence> {
 }
 
 /// All is well only if no workload was down, no pod came back to a drained node, and nothing was left unchecked.
-fn ending(result: &WhatIf, Doubts { unchecked, returned }: &Doubts) -> Sentence {
+fn ending(result: &WhatIf, Caveats { unchecked, returned }: &Caveats) -> Sentence {
     let mut said = Phrase::WellAfter.with(&[&span(result.seconds)]);
     if !(result.outages.is_empty() && unchecked.is_empty() && returned.is_empty()) {
         said = said.and(Detail::Settled, &[&span(result.seconds)]);

@@ -21,7 +21,7 @@ const ZONES_MAX: usize = 4;
 
 /// Why a pod is pending.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Why {
+pub struct Explanation {
     /// The pod, as `namespace/name`.
     pub pod: String,
     /// True when it has a node, or would get one apart from what the cause names as unchecked.
@@ -82,9 +82,9 @@ impl Snapshot {
     ///
     /// # Errors
     /// When the name means no pod, or several.
-    pub fn why(&self, name: &str) -> Result<Why, Refusal> {
+    pub fn why(&self, name: &str) -> Result<Explanation, Refusal> {
         let pod = self.find_pod(name)?;
-        let why = Why {
+        let why = Explanation {
             pod: pod.name.clone(),
             schedulable: true,
             node: None,
@@ -98,13 +98,13 @@ impl Snapshot {
         };
         if let Some(node) = self.node_of(pod).map(|id| &self.node(id).name) {
             let phrase = if pod.phase == Phase::Pending { Phrase::BoundNotStarted } else { Phrase::Bound };
-            return Ok(Why { cause: phrase.with(&[node]), node: Some(node.clone()), ..why });
+            return Ok(Explanation { cause: phrase.with(&[node]), node: Some(node.clone()), ..why });
         }
         Ok(self.seen_by(pod).explain(pod, why))
     }
 
     /// Fills in the answer about a pod without a node.
-    fn explain(&self, pod: &Pod, mut why: Why) -> Why {
+    fn explain(&self, pod: &Pod, mut why: Explanation) -> Explanation {
         let verdicts = Verdict::all(&self.scheduler, pod.template);
         let requested = self.cluster().requests(pod.template).map(|(resource, _)| Gate::of_resource(resource));
         let stops: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.stop()?.0)).collect();

@@ -159,7 +159,7 @@ macro_rules! protocols {
         }
 
         /// By protocol, the kinds of its messages.
-        const MESSAGES: &[&[(&str, Purpose)]] = &[$(<$module::Message<(), ()> as Letter>::KINDS),+];
+        const MESSAGES: &[&[(&str, Purpose)]] = &[$(<$module::Message<(), ()> as PeerMessage>::KINDS),+];
 
         /// The protocols as people choose them.
         const ENTRIES: &[switchyard_base::policy::Entry<Plan>] = &[table::NONE, $($module::ENTRY),+];

@@ -74,7 +74,7 @@ pub use profile::{BrokenRule, Datum, Numbering, Profile, ROSETTA};
 pub use promise::{Invariant, Violation};
 pub use request::{Change, Proposal, Reads, Refusal, Request, RequestId, Response};
 pub use sessions::{Admission, REPLIES, SESSIONS, SessionId, Sessions};
-pub use shared::{Abilities, Alarm, Letter, Milestone, Named, Purpose, Reason, Settings, Status, Stored};
+pub use shared::{Abilities, Alarm, Milestone, Named, PeerMessage, Purpose, Reason, Settings, Status, Stored};
 pub use table::{CONTROL_NODES, Consensus, ControlPolicy, MISTAKE, Plan, messages, profile};
 pub use view::{Details, Flow, LOG_SHOWN, PeerView, ReplicaView, Role, Votes};
 
@@ -83,6 +83,9 @@ use std::fmt;
 use std::fmt::Debug;
 use std::hash::Hash;
 use switchyard_base::ids::ReplicaId;
+
+// The released name.
+pub use self::PeerMessage as Letter;
 
 any::protocols! {
     Raft(raft),

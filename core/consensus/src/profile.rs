@@ -201,11 +201,11 @@ macro_rules! mistakes {
     };
 }
 
-/// Implements [`super::Letter`] for a protocol's `Message`: for each kind its pattern, name and purpose, and whether it
+/// Implements [`super::PeerMessage`] for a protocol's `Message`: for each kind its pattern, name and purpose, and whether it
 /// grants what was asked for.
 macro_rules! kinds {
     ($($pattern:pat => $Name:ident, $Purpose:ident, $grants:expr;)+) => {
-        impl<C: $crate::Value, S: $crate::Value> $crate::Letter for Message<C, S> {
+        impl<C: $crate::Value, S: $crate::Value> $crate::PeerMessage for Message<C, S> {
             const KINDS: &'static [(&'static str, $crate::Purpose)] =
                 &[$((stringify!($Name), $crate::Purpose::$Purpose)),+];
 

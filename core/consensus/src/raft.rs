@@ -58,7 +58,7 @@ use super::{
 };
 use read::Reading;
 use replication::Peer;
-use snapshot::Arriving;
+use snapshot::IncomingSnapshot;
 use switchyard_base::ids::ReplicaId;
 use transfer::Transfer;
 
@@ -86,7 +86,7 @@ pub struct Raft<C, S> {
     /// True while a leader was heard within the shortest election timeout; only with stickiness.
     leader_heard: bool,
     /// The snapshot that is arriving.
-    arriving: Option<Arriving>,
+    arriving: Option<IncomingSnapshot>,
     /// Reads that a leader confirmed and that wait until everything up to the index is applied here.
     waiting_reads: Vec<(RequestId, Index)>,
     lead: Leadership,

@@ -107,11 +107,11 @@ impl Purpose {
 }
 
 /// A message between replicas.
-pub trait Letter: Value {
+pub trait PeerMessage: Value {
     /// Every kind by its name in the literature, and what it is for. Only appended to: traces are compared by places here.
     const KINDS: &'static [(&'static str, Purpose)];
 
-    /// Its place in [`Letter::KINDS`].
+    /// Its place in [`PeerMessage::KINDS`].
     fn kind(&self) -> u8;
 
     /// Whether it grants what was asked for, or refuses it; `None` when it is no such answer.

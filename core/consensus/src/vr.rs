@@ -30,7 +30,7 @@ use super::{
     Stored, Term, Value,
 };
 use switchyard_base::ids::ReplicaId;
-use view_change::Gathered;
+use view_change::Responses;
 
 /// The numbers that survive a crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -72,7 +72,7 @@ pub struct Vr<C, S> {
     #[doc(hidden)]
     pub log: Executor<C, S>,
     acks: Acks,
-    gathered: Gathered<C, S>,
+    gathered: Responses<C, S>,
     waiting: Waiting,
 }
 
@@ -95,7 +95,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         let (group, params) = (Group::of(&boot), boot.params);
         let (numbers, journal) = boot.storage;
         let log = Executor::start(journal, params.common.snapshot_entries, out);
-        let (acks, gathered, waiting) = (Acks::default(), Gathered::default(), Waiting::default());
+        let (acks, gathered, waiting) = (Acks::default(), Responses::default(), Waiting::default());
         let mut replica = Self { group, params, numbers, mode: Mode::Normal, log, acks, gathered, waiting };
         replica.resume(out);
         replica

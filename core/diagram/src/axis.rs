@@ -2,7 +2,7 @@
 
 use crate::canvas::Canvas;
 use crate::clock::Clock;
-use crate::svg::{Font, Ink, Look};
+use crate::svg::{Colour, Font, Style};
 
 /// Of a pause, against that of a stretch in which something goes on.
 const PAUSE_WIDTH: f64 = 0.25;
@@ -61,10 +61,10 @@ impl Axis {
         for tick in ticks {
             let (x, label) = (self.x(tick), clock.rough_tick(tick, (first, last)));
             let half = font.width(&label) / 2.0;
-            if x - half >= free && label != before && pen.label(&[(x, y + 13.0)], font, Ink::Soft, &label) {
+            if x - half >= free && label != before && pen.label(&[(x, y + 13.0)], font, Colour::Soft, &label) {
                 before = label;
                 free = x.max(half) + half + if self.is_to_scale() { 8.0 } else { 28.0 };
-                pen.polyline(&[(x, y), (x, y + 4.0)], Look::line(Ink::Strong, 1.0));
+                pen.polyline(&[(x, y), (x, y + 4.0)], Style::line(Colour::Strong, 1.0));
             }
         }
     }

@@ -1,48 +1,48 @@
 //! A pen that remembers where text stands, so that a label can ask for a free place.
 
-use crate::svg::{Area, Dress, Element, Font, Ink, Look, Pen, Type};
-use crate::{Stop, Theme, Tone};
+use crate::svg::{Area, Colour, ColourScheme, Element, Font, Style, SvgBuilder, TextStyle};
+use crate::{Severity, Stop, Theme};
 use std::ops::{Deref, DerefMut};
 
-impl Ink {
+impl Colour {
     /// For values and kinds of messages. `Class2` is left out: it is too near the red of a violation.
     pub(crate) fn value(number: usize) -> Self {
         [Self::Class0, Self::Class1, Self::Class3, Self::Class5, Self::Class4, Self::Class6][number % 6]
     }
 
-    pub(crate) fn of(tone: Tone) -> Self {
+    pub(crate) fn of(tone: Severity) -> Self {
         match tone {
-            Tone::Plain => Self::Soft,
-            Tone::Good => Self::Good,
-            Tone::Fault => Self::Class1,
-            Tone::Bad => Self::Bad,
+            Severity::Plain => Self::Soft,
+            Severity::Good => Self::Good,
+            Severity::Fault => Self::Class1,
+            Severity::Bad => Self::Bad,
         }
     }
 }
 
 /// A pen, and the areas that labels keep off.
 pub(crate) struct Canvas {
-    pen: Pen,
+    pen: SvgBuilder,
     /// What is behind the picture.
-    paper: Ink,
+    paper: Colour,
     pub width: f64,
     taken: Vec<Area>,
 }
 
 impl Canvas {
     pub fn new(theme: Theme, width: f64) -> Self {
-        let paint: fn(Ink) -> &'static str = match theme {
-            Theme::Page => Ink::variable,
-            Theme::Light => Dress::Light.paint(),
-            Theme::Dark => Dress::Dark.paint(),
+        let paint: fn(Colour) -> &'static str = match theme {
+            Theme::Page => Colour::variable,
+            Theme::Light => ColourScheme::Light.paint(),
+            Theme::Dark => ColourScheme::Dark.paint(),
             // Values are told apart by their colours, on paper too.
-            Theme::Print => |ink| match ink {
-                Ink::Ground | Ink::Text | Ink::Soft | Ink::Line => ink.hex(Dress::Print),
-                _ => ink.hex(Dress::Light),
+            Theme::Print => |colour| match colour {
+                Colour::Ground | Colour::Text | Colour::Soft | Colour::Line => colour.hex(ColourScheme::Print),
+                _ => colour.hex(ColourScheme::Light),
             },
         };
-        let paper = if theme == Theme::Page { Ink::Panel } else { Ink::Ground };
-        Self { pen: Pen::painting(paint), paper, width, taken: Vec::new() }
+        let paper = if theme == Theme::Page { Colour::Panel } else { Colour::Ground };
+        Self { pen: SvgBuilder::painting(paint), paper, width, taken: Vec::new() }
     }
 
     /// What was drawn, as XML.
@@ -52,43 +52,43 @@ impl Canvas {
         out
     }
 
-    pub fn circle(&mut self, (x, y): (f64, f64), radius: f64, look: Look) {
+    pub fn circle(&mut self, (x, y): (f64, f64), radius: f64, look: Style) {
         self.pen.circle(x, y, radius, look);
     }
 
     /// A text that begins at `x`, and has its middle at the height `y`.
-    pub fn text(&mut self, (x, y): (f64, f64), font: Font, ink: Ink, text: &str) {
+    pub fn text(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
         self.take(Area::new(x, y - font.size * 0.6, font.width(text), font.size * 1.2));
-        self.pen.text(x, baseline(y, font), kind(font, ink), text);
+        self.pen.text(x, baseline(y, font), kind(font, colour), text);
     }
 
     /// A text around a point.
-    pub fn centred(&mut self, (x, y): (f64, f64), font: Font, ink: Ink, text: &str) {
+    pub fn centred(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
         self.take(Area::around((x, y), font.width(text), font.size * 1.2));
-        self.pen.text(x, baseline(y, font), kind(font, ink).middle(), text);
+        self.pen.text(x, baseline(y, font), kind(font, colour).middle(), text);
     }
 
     /// A text at the first of `places` that is free, moved sideways into the picture. It is left out if none is.
-    pub fn label(&mut self, places: &[(f64, f64)], font: Font, ink: Ink, text: &str) -> bool {
+    pub fn label(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
         let Some(area) = self.place(places, font, text) else { return false };
-        self.centred(area.middle(), font, ink, text);
+        self.centred(area.middle(), font, colour, text);
         true
     }
 
     /// The same over lines, which it hides.
-    pub fn tag(&mut self, places: &[(f64, f64)], font: Font, ink: Ink, text: &str) -> bool {
+    pub fn tag(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
         let Some(area) = self.place(places, font, text) else { return false };
-        self.pen.rect(area, 3.0, Look::fill(self.paper).pale(0.9));
-        self.centred(area.middle(), font, ink, text);
+        self.pen.rect(area, 3.0, Style::fill(self.paper).pale(0.9));
+        self.centred(area.middle(), font, colour, text);
         self.take(area);
         true
     }
 
     /// The same among lines, which it hides only close to its letters.
-    pub fn haloed(&mut self, places: &[(f64, f64)], font: Font, ink: Ink, text: &str) -> bool {
+    pub fn haloed(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
         let Some(area) = self.place(places, font, text) else { return false };
         let (x, y) = area.middle();
-        self.pen.haloed((x, baseline(y, font)), kind(font, ink).middle(), self.paper, text);
+        self.pen.haloed((x, baseline(y, font)), kind(font, colour).middle(), self.paper, text);
         self.take(area);
         true
     }
@@ -126,21 +126,21 @@ impl Canvas {
 }
 
 impl Deref for Canvas {
-    type Target = Pen;
+    type Target = SvgBuilder;
 
-    fn deref(&self) -> &Pen {
+    fn deref(&self) -> &SvgBuilder {
         &self.pen
     }
 }
 
 impl DerefMut for Canvas {
-    fn deref_mut(&mut self) -> &mut Pen {
+    fn deref_mut(&mut self) -> &mut SvgBuilder {
         &mut self.pen
     }
 }
 
-fn kind(font: Font, ink: Ink) -> Type {
-    Type { bold: font.bold, ..Type::new(font.size, ink) }
+fn kind(font: Font, colour: Colour) -> TextStyle {
+    TextStyle { bold: font.bold, ..TextStyle::new(font.size, colour) }
 }
 
 fn baseline(middle: f64, font: Font) -> f64 {

@@ -4,9 +4,9 @@ use crate::axis::Axis;
 use crate::canvas::Canvas;
 use crate::clock::Clock;
 use crate::frame::{self, Picture};
-use crate::svg::{Area, Font, Ink, Look};
+use crate::svg::{Area, Colour, Font, Style};
 use crate::text::{say, shortened};
-use crate::{Chance, Drawing, Language, Options, Scale, Stop, Story};
+use crate::{Caption, Chance, Drawing, Language, Options, Scale, Stop};
 
 /// The most moments that are drawn, and the most causes that are listed for one.
 const MOMENTS_MAX: usize = 200;
@@ -40,19 +40,19 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let point = |chance: &Chance| (axis.x(chance.at), BOTTOM - (BOTTOM - TOP) * share(chance));
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
         let font = Font::plain(11.5);
-        pen.polyline(&[(axis.left, y), (axis.right, y)], Look::line(Ink::Line, 1.0));
-        pen.text((axis.left - 8.0 - font.width(label), y), font, Ink::Soft, label);
+        pen.polyline(&[(axis.left, y), (axis.right, y)], Style::line(Colour::Line, 1.0));
+        pen.text((axis.left - 8.0 - font.width(label), y), font, Colour::Soft, label);
     }
     let stride = curve.len().div_ceil(MOMENTS_MAX);
     let is_shown = |place: usize| place.is_multiple_of(stride) || place + 1 == curve.len() || Some(place) == turn;
     let shown: Vec<_> = (0..curve.len()).filter(|&place| is_shown(place)).collect();
     let points: Vec<_> = shown.iter().map(|&place| point(&curve[place])).collect();
     let outline = [&points[..], &[(axis.right, BOTTOM), (points[0].0, BOTTOM)]].concat();
-    pen.polyline(&outline, Look::fill(Ink::Accent).pale(0.12));
+    pen.polyline(&outline, Style::fill(Colour::Accent).pale(0.12));
     if let Some(turn) = turn {
         pen.part("line", |pen| draw_turn(pen, &curve[turn], &axis, clock));
     }
-    pen.polyline(&points, Look::line(Ink::Accent, 2.0));
+    pen.polyline(&points, Style::line(Colour::Accent, 2.0));
     let radius = ((axis.right - axis.left) / shown.len() as f64 / 3.0).clamp(1.5, 4.0);
     let stop = |(id, &place): (usize, &usize)| {
         let chance = &curve[place];
@@ -60,9 +60,9 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
         let note = note.map(|name| say!(language, "This is the {name}.", "这里是{name}。"));
         let sentence = language.paragraph([odds(chance, clock), since(chance, language), note.unwrap_or_default()]);
         let stop = Stop { id, row: 0, at: chance.at, sentence };
-        let (ink, radius) = if Some(place) == turn { (Ink::Bad, 5.0) } else { (Ink::Accent, radius) };
-        let fill = if chance.causes.is_empty() { Ink::Panel } else { ink };
-        pen.stop(&stop, |pen| pen.circle(point(chance), radius, Look::fill(fill).edge(ink, 1.5)));
+        let (colour, radius) = if Some(place) == turn { (Colour::Bad, 5.0) } else { (Colour::Accent, radius) };
+        let fill = if chance.causes.is_empty() { Colour::Panel } else { colour };
+        pen.stop(&stop, |pen| pen.circle(point(chance), radius, Style::fill(fill).edge(colour, 1.5)));
         stop
     };
     let stops = shown.iter().enumerate().map(stop).collect();
@@ -79,11 +79,11 @@ fn draw_turn(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: Clock) {
     let x = axis.x(chance.at);
     let words = turn_name(chance, clock.language);
     if is_certain(chance) {
-        pen.rect(Area::new(x, TOP, axis.right - x, BOTTOM - TOP), 0.0, Look::fill(Ink::BadWash));
+        pen.rect(Area::new(x, TOP, axis.right - x, BOTTOM - TOP), 0.0, Style::fill(Colour::BadWash));
     }
-    pen.polyline(&[(x, TOP - 10.0), (x, BOTTOM + 8.0)], Look::line(Ink::Bad, 2.5));
-    pen.label(&[(x, TOP - 19.0)], Font::bold(12.5), Ink::Bad, &words);
-    pen.label(&[(x, BOTTOM + 17.0)], Font::bold(11.5), Ink::Bad, &clock.tick(chance.at));
+    pen.polyline(&[(x, TOP - 10.0), (x, BOTTOM + 8.0)], Style::line(Colour::Bad, 2.5));
+    pen.label(&[(x, TOP - 19.0)], Font::bold(12.5), Colour::Bad, &words);
+    pen.label(&[(x, BOTTOM + 17.0)], Font::bold(11.5), Colour::Bad, &clock.tick(chance.at));
 }
 
 fn turn_name(chance: &Chance, language: Language) -> String {
@@ -93,14 +93,14 @@ fn turn_name(chance: &Chance, language: Language) -> String {
     }
 }
 
-fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Story {
+fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Caption {
     let language = clock.language;
     let Some(turn) = turn else {
         let headline = match curve.is_empty() {
             true => say!(language, "No futures were sampled.", "没有抽样任何后续运行。"),
             false => say!(language, "The probability never rises.", "出错的概率始终没有上升。"),
         };
-        return Story { headline, ..Story::default() };
+        return Caption { headline, ..Caption::default() };
     };
     let (chance, moment) = (&curve[turn], clock.moment(curve[turn].at));
     let headline = match is_certain(chance) {
@@ -117,7 +117,7 @@ fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Story {
     let summary = language.paragraph(before.into_iter().chain([odds(chance, clock)]));
     let question = say!(language, "What happened in between?", "其间发生了什么？");
     let reasons = Vec::from_iter((!chance.causes.is_empty()).then(|| (question, causes(chance, language))));
-    Story { headline, summary, reasons, ..Story::default() }
+    Caption { headline, summary, reasons, ..Caption::default() }
 }
 
 fn odds(chance: &Chance, clock: Clock) -> String {

@@ -4,8 +4,8 @@ use crate::clock::Clock;
 use crate::frame::{self, Picture};
 use crate::operations::{self, Case, Index};
 use crate::text::say;
-use crate::words::{self, Words};
-use crate::{Drawing, Language, Options, Recording, Story, View, messages, story, window};
+use crate::words::{self, Labels};
+use crate::{Caption, Drawing, Language, Options, Recording, View, caption, messages, window};
 use switchyard_history::{Consistency, Criterion, Error, Holds, Question, Verdict, Work};
 
 /// A recording with its verdict. It is judged once, and drawn as often as needed.
@@ -71,14 +71,14 @@ impl Judged {
     }
 
     /// The verdict in sentences.
-    pub fn story(&self, language: Language) -> Story {
+    pub fn story(&self, language: Language) -> Caption {
         // Replicas that differ are the whole verdict on eventual consistency.
         let has_diverged = self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
         let judged = self.case(language).zip(self.criterion).filter(|_| !has_diverged).map(|(case, criterion)| {
-            let words = Words { keyed: self.index.keys.len() > 1, ..case.words };
-            story::of_verdict(&words, criterion, case.verdict)
+            let words = Labels { keyed: self.index.keys.len() > 1, ..case.words };
+            caption::of_verdict(&words, criterion, case.verdict)
         });
-        story::of_recording(&self.recording, judged, language)
+        caption::of_recording(&self.recording, judged, language)
     }
 
     /// The views that have something to show, the most informative first.
@@ -141,7 +141,7 @@ impl Judged {
         let (history, verdict, consistency) =
             (self.recording.history.as_ref()?, self.explained.as_ref()?, self.consistency?);
         let keyed = self.index.keys.len() > 1 && words::spans_keys(consistency);
-        let words = Words { history, clock: Clock::of(&self.recording, language), language, keyed };
+        let words = Labels { history, clock: Clock::of(&self.recording, language), language, keyed };
         Some(Case { words, consistency, verdict, index: &self.index })
     }
 }

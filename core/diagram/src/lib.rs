@@ -17,7 +17,7 @@
 //! | --- | --- |
 //! | [`Text`], [`Recording`], [`Drawing`], [`Exploration`] | text in both languages; the input; the output; the result of a model check |
 //! | [`read()`] | histories, ShiViz logs, and traces of OpenTelemetry and Jaeger |
-//! | `clock`, `words`, [`definition()`], [`Story`] | times, operations, consistency models and verdicts in words |
+//! | `clock`, `words`, [`definition()`], [`Caption`] | times, operations, consistency models and verdicts in words |
 //! | `svg`, `canvas`, `frame`, `axis`, `window` | the SVG writer; label placement; title and legend; the time axis; the time window and pages |
 //! | `operations`, `messages`, [`chances()`] | the three pictures |
 //! | [`Judged`] | a recording with its verdict, which makes stories and pictures |
@@ -30,7 +30,7 @@ mod read;
 mod clock;
 mod words;
 mod definition;
-mod story;
+mod caption;
 // Public for the playground and the command line; it is not a stable interface.
 #[doc(hidden)]
 #[allow(missing_docs, clippy::must_use_candidate, clippy::return_self_not_must_use)]
@@ -44,15 +44,18 @@ mod messages;
 mod chances;
 mod judged;
 
+pub use caption::Caption;
 pub use chances::{chances, point_of_no_return};
 pub use definition::{definition, definition_of};
 pub use drawing::{Drawing, Options, Stop, Theme, View};
 pub use exploration::{Exploration, Outcome};
 pub use judged::Judged;
 pub use read::{Selection, read, read_with};
-pub use recording::{Broken, Chance, Mark, Message, Recording, Scale, Span, Tone};
-pub use story::Story;
+pub use recording::{Chance, Mark, Message, Recording, Scale, Severity, Span, ViolatedProperty};
 pub use svg::escaped;
 #[doc(hidden)]
 pub use text::filled;
 pub use text::{Language, Template, Text};
+
+// The released names.
+pub use self::{Caption as Story, Severity as Tone, ViolatedProperty as Broken};

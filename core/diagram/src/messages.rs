@@ -10,9 +10,9 @@ mod arrows;
 use crate::canvas::Canvas;
 use crate::clock::Clock;
 use crate::frame::{self, Picture};
-use crate::svg::{Area, Font, Ink, Look};
+use crate::svg::{Area, Colour, Font, Style};
 use crate::text::{say, shortened};
-use crate::{Mark, Message, Options, Recording, Scale, Stop, Text, Tone, window};
+use crate::{Mark, Message, Options, Recording, Scale, Severity, Stop, Text, window};
 use arrows::Arrow;
 use layout::{Event, Layout};
 use scene::{Columns, Scene};
@@ -71,7 +71,7 @@ fn draw_names(pen: &mut Canvas, columns: Columns, names: &[String], y: f64) -> f
     for (column, name) in names.iter().enumerate() {
         let x = columns.x(column);
         let room = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (pen.width - x)) - 1.0;
-        pen.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), font, Ink::Text, &font.cut(name, room));
+        pen.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), font, Colour::Text, &font.cut(name, room));
     }
     y + 6.0 + 16.0 * lines as f64
 }
@@ -84,15 +84,15 @@ impl Diagram<'_> {
             let tick = self.clock.rough_tick(time, self.scene.window);
             if y >= free && tick != before && TIME_FONT.width(&tick) < self.columns.left {
                 let end = if has_rules { pen.width } else { self.columns.left };
-                pen.polyline(&[(0.0, y), (end, y)], Look::line(Ink::Line, 1.0));
-                pen.text((0.0, y + 8.0), TIME_FONT, Ink::Soft, &tick);
+                pen.polyline(&[(0.0, y), (end, y)], Style::line(Colour::Line, 1.0));
+                pen.text((0.0, y + 8.0), TIME_FONT, Colour::Soft, &tick);
                 before = tick;
                 free = y + if has_rules { 13.0 } else { 44.0 };
             }
         }
         for column in 0..self.columns.count {
             let x = self.columns.x(column);
-            pen.polyline(&[(x, top), (x, self.layout.bottom)], Look::line(Ink::Strong, 1.0));
+            pen.polyline(&[(x, top), (x, self.layout.bottom)], Style::line(Colour::Strong, 1.0));
         }
     }
 
@@ -114,7 +114,7 @@ impl Diagram<'_> {
                 Event::Send(index) | Event::Arrive(index) => self.arrows[index].draw(pen),
                 Event::Mark(index) => notes::draw(pen, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0),
                 Event::Begin(index) => notes::draw(pen, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0),
-                Event::Broken => pen.part("line", |pen| self.draw_broken(pen)),
+                Event::Broken => pen.part("line", |pen| self.draw_violation(pen)),
                 Event::End(_) => {}
             });
         }
@@ -161,18 +161,18 @@ impl Diagram<'_> {
         let x = self.columns.x(self.scene.column(span.lane)) + 4.0 * around.count().min(3) as f64;
         let from = self.layout.heights[&Event::Begin(index)];
         let to = self.layout.heights.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
-        let (area, ink) = (Area::new(x - 4.0, from, 8.0, to - from), Ink::of(span.tone));
-        pen.rect(area, 1.0, Look::fill(Ink::Panel));
-        pen.rect(area, 1.0, Look::fill(ink).pale(0.22));
-        pen.rect(area, 1.0, notes::outline(Look::default(), span.tone));
+        let (area, colour) = (Area::new(x - 4.0, from, 8.0, to - from), Colour::of(span.tone));
+        pen.rect(area, 1.0, Style::fill(Colour::Panel));
+        pen.rect(area, 1.0, Style::fill(colour).pale(0.22));
+        pen.rect(area, 1.0, notes::outline(Style::default(), span.tone));
     }
 
-    fn draw_broken(&self, pen: &mut Canvas) {
+    fn draw_violation(&self, pen: &mut Canvas) {
         let y = self.layout.heights[&Event::Broken];
         let words = say!(self.clock.language, "property violated here", "性质在此被违反");
         let width = pen.width;
-        pen.polyline(&[(self.columns.left, y), (width, y)], Look::line(Ink::Bad, 2.5));
-        pen.tag(&[(f64::midpoint(self.columns.left, pen.width), y + 11.0)], Font::bold(12.5), Ink::Bad, &words);
+        pen.polyline(&[(self.columns.left, y), (width, y)], Style::line(Colour::Bad, 2.5));
+        pen.tag(&[(f64::midpoint(self.columns.left, pen.width), y + 11.0)], Font::bold(12.5), Colour::Bad, &words);
     }
 
     /// Messages that arrive have the first claim on the free places.
@@ -204,7 +204,8 @@ impl Diagram<'_> {
         legend.extend(has_stubs.then(|| say!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")));
         legend.extend((!scene.spans.is_empty()).then(|| say!(language, "Bar: a span of time.", "竖条：一段时间。")));
         let tones = || scene.marks.iter().map(|it| it.tone).chain(scene.spans.iter().map(|it| it.tone));
-        let used = [Tone::Good, Tone::Fault, Tone::Bad].into_iter().filter(|tone| tones().any(|it| it == *tone));
+        let used =
+            [Severity::Good, Severity::Fault, Severity::Bad].into_iter().filter(|tone| tones().any(|it| it == *tone));
         legend.extend(used.map(|tone| notes::meaning(tone, language)));
         legend.push(window::describe(self.clock, scene.window, scene.whole));
         if undelivered > 0 {

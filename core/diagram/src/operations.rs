@@ -17,10 +17,10 @@ pub(crate) use order::up_to_the_line;
 
 use crate::canvas::Canvas;
 use crate::frame::{self, Picture};
-use crate::svg::{Area, Font, Ink, Look};
+use crate::svg::{Area, Colour, Font, Style};
 use crate::text::say;
-use crate::words::{Words, key_name, spans_keys};
-use crate::{Mark, Options, Recording, Stop, Text, Tone};
+use crate::words::{Labels, key_name, spans_keys};
+use crate::{Mark, Options, Recording, Severity, Stop, Text};
 use bars::Kind;
 use order::NUMBER_HEIGHT;
 use plan::Plan;
@@ -31,7 +31,7 @@ use switchyard_history::{Consistency, Value, Verdict};
 /// A history with all that is known about it.
 #[derive(Clone, Copy)]
 pub(crate) struct Case<'h> {
-    pub words: Words<'h>,
+    pub words: Labels<'h>,
     pub consistency: Consistency,
     pub verdict: &'h Verdict,
     pub index: &'h Index,
@@ -62,10 +62,10 @@ impl<'h> Case<'h> {
 
     /// The operations that the story names, as marks at their answers on the lanes that have their clients' names.
     pub fn cited(&self, lanes: &[String]) -> Vec<Mark> {
-        let words = Words { keyed: self.index.keys.len() > 1, ..self.words };
+        let words = Labels { keyed: self.index.keys.len() > 1, ..self.words };
         let mark = |&operation: &usize| {
             let client = words.row(words.operation(operation).client);
-            let tone = if self.index.culprits.contains(&operation) { Tone::Bad } else { Tone::Plain };
+            let tone = if self.index.culprits.contains(&operation) { Severity::Bad } else { Severity::Plain };
             let (at, text) = (scene::end(words.operation(operation)), Text::same(words.label(operation)));
             Some(Mark { lane: lanes.iter().position(|lane| *lane == client)?, at, text, tone })
         };
@@ -86,17 +86,17 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     let mut pen = frame::pen(options);
     let mut scene = Scene::new(case, options, pen.width);
     let plan = Plan::new(case, &mut scene);
-    let mut inks: Vec<_> = scene.bars.iter().map(|bar| case.index.inks[bar.operation]).collect();
-    let band = order::band(case, &scene, &plan.points, &mut inks);
+    let mut colours: Vec<_> = scene.bars.iter().map(|bar| case.index.colours[bar.operation]).collect();
+    let band = order::band(case, &scene, &plan.points, &mut colours);
     let (left, right) = (scene.axis.left, scene.axis.right);
     let floor = plan.bottom + if band.is_empty() { 0.0 } else { 32.0 };
     let line = scene.line.filter(|line| *line <= scene.window.1);
     let end = line.map_or(right, |line| scene.axis.x(line));
 
-    pen.rect(Area::new(end, plan.top, right - end, floor - plan.top), 0.0, Look::fill(Ink::Text).pale(0.06));
+    pen.rect(Area::new(end, plan.top, right - end, floor - plan.top), 0.0, Style::fill(Colour::Text).pale(0.06));
     for (&client, &y) in scene.rows.iter().zip(&plan.rows) {
-        pen.polyline(&[(left, y), (right, y)], Look::line(Ink::Line, 1.0));
-        pen.text((0.0, y), ROW_FONT, Ink::Text, &ROW_FONT.cut(&case.words.row(client), left - 8.0));
+        pen.polyline(&[(left, y), (right, y)], Style::line(Colour::Line, 1.0));
+        pen.text((0.0, y), ROW_FONT, Colour::Text, &ROW_FONT.cut(&case.words.row(client), left - 8.0));
     }
     if !band.is_empty() {
         draw_plumb_lines(&mut pen, case, &scene, &plan);
@@ -108,7 +108,7 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     for (fault, stop) in faults.iter().zip(&last_stops) {
         pen.stop(stop, |pen| fault.draw_line(pen, &scene, plan.rows[fault.row]));
     }
-    let stops = [draw_bars(&mut pen, case, &scene, &plan, &inks), last_stops].concat();
+    let stops = [draw_bars(&mut pen, case, &scene, &plan, &colours), last_stops].concat();
     let arrows = arrows::arrows(case, &scene);
     arrows.iter().for_each(|(curve, _)| pen.part("arrow", |pen| arrows::draw_line(pen, *curve)));
     if let Some(line) = line.filter(|line| *line >= scene.window.0) {
@@ -118,7 +118,7 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     arrows.iter().for_each(|(curve, label)| arrows::draw_label(&mut pen, *curve, label));
     draw_callouts(&mut pen, case, &scene, &plan);
     faults.iter().for_each(|fault| fault.draw_label(&mut pen, case, &scene, plan.rows[fault.row]));
-    pen.polyline(&[(left, floor + 2.0), (right, floor + 2.0)], Look::line(Ink::Line, 1.0));
+    pen.polyline(&[(left, floor + 2.0), (right, floor + 2.0)], Style::line(Colour::Line, 1.0));
     scene.axis.draw(&mut pen, case.words.clock, floor + 2.0);
 
     let mut legend = legend::shapes(case, &scene, &plan);
@@ -132,7 +132,7 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     Picture { pen, height: floor + 26.0, stops, window: scene.window, whole: scene.whole, legend }
 }
 
-fn draw_bars(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan, inks: &[Ink]) -> Vec<Stop> {
+fn draw_bars(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan, colours: &[Colour]) -> Vec<Stop> {
     // The story follows the order, then comes to what breaks it, then to the rest.
     let mut sequence: Vec<_> = (0..scene.bars.len()).collect();
     if !case.verdict.order.is_empty() {
@@ -150,7 +150,7 @@ fn draw_bars(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan, inks: &[
             sentence: bars::sentence(case, bar),
         };
         let kind = bars::kind(case, scene, bar);
-        let draw = |pen: &mut Canvas| bars::draw(pen, scene, bar, (kind, inks[place]), &plan.labels[place]);
+        let draw = |pen: &mut Canvas| bars::draw(pen, scene, bar, (kind, colours[place]), &plan.labels[place]);
         pen.stop(&stop, |pen| if kind == Kind::Culprit { pen.part("culprit", draw) } else { draw(pen) });
         stop
     };
@@ -162,7 +162,8 @@ fn draw_plumb_lines(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
     for point in &plan.points {
         let bar = &scene.bars[point.bar];
         if plan.points.len() <= 24 || bars::changes(case.words.operation(bar.operation)) {
-            let look = Look::line(Ink::Strong, 1.0).dash("2 3").pale(if plan.points.len() <= 24 { 1.0 } else { 0.5 });
+            let look =
+                Style::line(Colour::Strong, 1.0).dash("2 3").pale(if plan.points.len() <= 24 { 1.0 } else { 0.5 });
             pen.polyline(&[(point.x, bar.area.bottom()), (point.x, plan.bottom + 2.0)], look);
         }
     }
@@ -173,14 +174,14 @@ fn draw_points(pen: &mut Canvas, scene: &Scene, plan: &Plan) {
     for (point, area) in plan.points.iter().map(|point| (point, scene.bars[point.bar].area)) {
         if point.x > area.right() + 1.0 {
             let (x, y) = (area.middle().0, area.bottom() + if plan.has_numbers { 10.5 } else { 4.0 });
-            pen.polyline(&[(x, area.bottom()), (x, y), (point.x, y)], Look::line(Ink::Text, 1.0).dash("4 3"));
+            pen.polyline(&[(x, area.bottom()), (x, y), (point.x, y)], Style::line(Colour::Text, 1.0).dash("4 3"));
         }
     }
     for point in &plan.points {
         let y = scene.bars[point.bar].area.bottom();
         match plan.has_numbers && point.has_room {
             true => order::draw_number(pen, (point.x, y + 2.0 + NUMBER_HEIGHT / 2.0), point.number),
-            false => pen.circle((point.x, y + 1.0), 2.6, Look::fill(Ink::Text).edge(Ink::Panel, 0.8)),
+            false => pen.circle((point.x, y + 1.0), 2.6, Style::fill(Colour::Text).edge(Colour::Panel, 0.8)),
         }
     }
 }
@@ -188,9 +189,9 @@ fn draw_points(pen: &mut Canvas, scene: &Scene, plan: &Plan) {
 fn draw_line(pen: &mut Canvas, case: &Case, (time, x): (i64, f64), (top, floor): (f64, f64)) {
     let (font, words) =
         (Font::bold(12.5), say!(case.words.language, "from here no order is left", "此后再无可行的顺序"));
-    pen.polyline(&[(x, top - 4.0), (x, floor + 6.0)], Look::line(Ink::Bad, 2.5));
-    pen.label(&[(x, top - 13.0)], font, Ink::Bad, &words);
-    pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Ink::Bad, &case.words.clock.tick(time));
+    pen.polyline(&[(x, top - 4.0), (x, floor + 6.0)], Style::line(Colour::Bad, 2.5));
+    pen.label(&[(x, top - 13.0)], font, Colour::Bad, &words);
+    pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Colour::Bad, &case.words.clock.tick(time));
 }
 
 fn draw_callouts(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
@@ -198,14 +199,14 @@ fn draw_callouts(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
         let label = bars::FONT.cut(&bars::label(case, bar.operation), (pen.width * 0.7).min(320.0));
         let (half, y) = (bars::FONT.width(&label) / 2.0, bar.area.y - 11.0);
         let (middle, ends, begins) = (bar.area.middle().0, bar.area.right() - half - 4.0, bar.area.x + half);
-        let (ink, places) = match case.index.culprits.contains(&bar.operation) {
-            true => (Ink::Bad, if scene.line.is_some() { [ends, middle, begins] } else { [middle, ends, begins] }),
-            false => (Ink::Text, [middle, ends, begins]),
+        let (colour, places) = match case.index.culprits.contains(&bar.operation) {
+            true => (Colour::Bad, if scene.line.is_some() { [ends, middle, begins] } else { [middle, ends, begins] }),
+            false => (Colour::Text, [middle, ends, begins]),
         };
         // A label that meets another one yields to a shorter form of itself.
         let short = bars::FONT.cut(&label, bar.area.width.max(half));
-        if [label, short].iter().any(|label| pen.tag(&places.map(|x| (x, y)), bars::FONT, ink, label)) {
-            pen.polyline(&[(middle, y + 6.0), (middle, bar.area.y)], Look::line(ink, 1.5));
+        if [label, short].iter().any(|label| pen.tag(&places.map(|x| (x, y)), bars::FONT, colour, label)) {
+            pen.polyline(&[(middle, y + 6.0), (middle, bar.area.y)], Style::line(colour, 1.5));
         }
     }
 }

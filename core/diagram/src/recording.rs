@@ -27,7 +27,7 @@ pub struct Recording {
     #[serde(skip)]
     pub question: Option<Question>,
     /// A violation that the history does not show, such as two leaders in one term.
-    pub broken: Option<Broken>,
+    pub broken: Option<ViolatedProperty>,
     /// Sentences about the whole, such as how many writes were lost.
     pub facts: Vec<Text>,
 }
@@ -50,7 +50,7 @@ pub enum Scale {
 /// How something stands out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Tone {
+pub enum Severity {
     /// Not at all.
     #[default]
     Plain,
@@ -72,7 +72,7 @@ pub struct Mark {
     /// A few words without the node's name, such as "leads in term 2".
     pub text: Text,
     /// How it stands out.
-    pub tone: Tone,
+    pub tone: Severity,
 }
 
 /// A message between two nodes.
@@ -102,7 +102,7 @@ pub struct Span {
     /// A few words without the node's name.
     pub text: Text,
     /// How it stands out.
-    pub tone: Tone,
+    pub tone: Severity,
 }
 
 impl Span {
@@ -112,7 +112,7 @@ impl Span {
 
 /// A violated property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Broken {
+pub struct ViolatedProperty {
     /// The property's key, such as `election_safety`.
     pub promise: &'static str,
     /// When it showed.

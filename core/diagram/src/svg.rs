@@ -1,18 +1,18 @@
 //! The one writer of SVG: the laboratory's diagrams, the playground's pictures and stills, and the charts of sweeps.
 //!
-//! A [`Pen`] gathers a tree of [`Element`]s, which is written as text or mirrored into a page. Looks are presentation attributes,
+//! A [`SvgBuilder`] gathers a tree of [`Element`]s, which is written as text or mirrored into a page. Looks are presentation attributes,
 //! which every viewer understands and a content security policy allows. Numbers are the same on every host.
 
 mod area;
 mod element;
 mod font;
-mod ink;
-mod look;
-mod pen;
+mod colour;
+mod style;
+mod builder;
 
 pub use area::Area;
+pub use builder::{FACE, SvgBuilder};
+pub use colour::{Colour, ColourScheme};
 pub use element::{Element, escaped, number};
 pub use font::Font;
-pub use ink::{Dress, Ink};
-pub use look::{Anchor, Look, Type};
-pub use pen::{FACE, Pen};
+pub use style::{Anchor, Style, TextStyle};

@@ -73,13 +73,18 @@ impl Language {
     }
 
     /// The words of `text`.
-    pub fn say(self, text: impl Template) -> &'static str {
+    pub fn translate(self, text: impl Template) -> &'static str {
         text.words(self)
+    }
+
+    /// The released name of [`Self::translate`].
+    pub fn say(self, text: impl Template) -> &'static str {
+        self.translate(text)
     }
 
     /// The words of `text` with `values` where its placeholders stand.
     pub fn fill(self, text: impl Template, values: &[&str]) -> String {
-        filled(self.say(text), values)
+        filled(self.translate(text), values)
     }
 
     /// `one` for a count of 1, else `many`, with the count as `{0}`. Chinese has one form and writes both alike.

@@ -10,7 +10,7 @@ const ACCESSES_MAX: usize = 6;
 
 /// Names the parts of one history in one language.
 #[derive(Clone, Copy)]
-pub(crate) struct Words<'h> {
+pub(crate) struct Labels<'h> {
     pub history: &'h History,
     pub clock: Clock,
     pub language: Language,
@@ -33,7 +33,7 @@ pub(crate) fn key_name(key: &Value) -> String {
     }
 }
 
-impl<'h> Words<'h> {
+impl<'h> Labels<'h> {
     pub fn operation(&self, index: usize) -> &'h Operation {
         &self.history.operations[index]
     }

@@ -3,13 +3,13 @@
 //! Nothing is computed here: a case becomes a [`History`](crate::History) or commands of a [`store`](crate::store). Where a
 //! search reaches its bound, the answer is null.
 
-mod given;
+mod json_input;
 mod linear;
 mod histories;
 mod stores;
 mod scripts;
 
-use given::Given;
+use json_input::JsonInput;
 use serde_json::Value as Json;
 
 /// Why a case cannot be solved.
@@ -21,7 +21,7 @@ pub struct Problem {
     pub message: String,
 }
 
-type Solver = fn(&Given) -> Result<Json, Problem>;
+type Solver = fn(&JsonInput) -> Result<Json, Problem>;
 
 const KINDS: &[(&str, Solver)] = &[
     ("history/check", linear::check),
@@ -55,7 +55,7 @@ type OnLookup<'a> = &'a dyn Fn(&Json, &str);
 /// The same for a caller that reports the fields that are never read.
 #[doc(hidden)]
 pub fn solve_observed(kind: &str, case: &Json, on_lookup: OnLookup) -> Result<Json, Problem> {
-    let case = Given::case(case, on_lookup);
+    let case = JsonInput::case(case, on_lookup);
     let found = KINDS.iter().find(|(known, _)| *known == kind);
     found.ok_or_else(|| case.problem(format!("there is no kind {}", crate::Value::from(kind))))?.1(&case)
 }

@@ -3,7 +3,7 @@
 mod findings;
 
 use crate::judge::has_lists;
-use crate::verdict::{Alternative, Caveat, Misfit, Obstacle, Point};
+use crate::verdict::{Alternative, Caveat, Mismatch, Obstacle, Point};
 use crate::{Access, Action, Consistency, History, Holds, Model, Outcome, Place, Value, Verdict};
 use std::collections::BTreeMap;
 
@@ -106,7 +106,7 @@ impl Describer<'_> {
         [head].into_iter().chain(rows).collect()
     }
 
-    fn misfit(&self, misfit: &Misfit) -> Vec<String> {
+    fn misfit(&self, misfit: &Mismatch) -> Vec<String> {
         let key = &self.history.operations[misfit.operation].key;
         let states: Vec<_> = misfit.states.iter().map(|state| self.state(key, state)).collect();
         let ends =

@@ -163,7 +163,7 @@ impl Operation {
     }
 
     /// True when it changes no state in which it fits.
-    pub(crate) fn only_looks(&self) -> bool {
+    pub(crate) fn is_read_only(&self) -> bool {
         match &self.action {
             Action::Read | Action::Contains(_) | Action::Len => true,
             Action::Cas(from, to) => from == to || self.was_refused(),

@@ -12,7 +12,7 @@ mod memory;
 mod items;
 mod search;
 mod registers;
-mod misfit;
+mod mismatch;
 mod key;
 
 use crate::verdict::{Caveat, Point};
@@ -26,7 +26,7 @@ const FIRST_ROUND: u64 = 64;
 
 /// What an order has to keep.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Keeps {
+enum OrderConstraints {
     RealTime,
     ClientOrder,
 }
@@ -60,7 +60,7 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
             }
         }
         if let Some(first) = first {
-            let misfit = Some(misfit::explain(history, &first, Keeps::RealTime));
+            let misfit = Some(mismatch::explain(history, &first, OrderConstraints::RealTime));
             return Ok(Verdict { order: points(history, &first.prefix), misfit, ..Verdict::plain(Holds::No) });
         }
         if work.0 == 0 && !open.is_empty() {
@@ -69,7 +69,7 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
                 .filter_map(|(_, key)| key.as_ref()?.wall)
                 .min_by_key(|&wall| history.operations[wall].answered);
             let holds = if wall.is_some() { Holds::No } else { Holds::Unknown };
-            let misfit = wall.map(|wall| misfit::explain_wall(history, wall));
+            let misfit = wall.map(|wall| mismatch::explain_wall(history, wall));
             return Ok(Verdict { holds, misfit, ..Verdict::unknown(Caveat::OutOfWork) });
         }
         share = share.saturating_mul(2);
@@ -89,10 +89,10 @@ pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
         return Ok(linear);
     }
     let timeless = |order: &[usize]| order.iter().map(|&operation| Point { operation, at: None }).collect();
-    Ok(match Search::new(history, &relevant(history)?, Keeps::ClientOrder).run(&mut work, Work(0)) {
+    Ok(match Search::new(history, &relevant(history)?, OrderConstraints::ClientOrder).run(&mut work, Work(0)) {
         Some(End::Found(order)) => Verdict { order: timeless(&order), ..Verdict::plain(Holds::Yes) },
         Some(End::Stuck(end)) => {
-            let misfit = Some(misfit::explain(history, &end, Keeps::ClientOrder));
+            let misfit = Some(mismatch::explain(history, &end, OrderConstraints::ClientOrder));
             Verdict { order: timeless(&end.prefix), misfit, ..Verdict::plain(Holds::No) }
         }
         None => Verdict::unknown(Caveat::OutOfWork),
@@ -109,7 +109,7 @@ fn relevant(history: &History) -> Result<Vec<usize>, Error> {
         }
         match operation.outcome {
             Outcome::Failed => {}
-            Outcome::Unknown if operation.only_looks() => {}
+            Outcome::Unknown if operation.is_read_only() => {}
             Outcome::Ok(_) | Outcome::Unknown => relevant.push(index),
         }
     }

@@ -79,7 +79,7 @@ fn writers(history: &History) -> Result<BTreeMap<(&Value, &Value), usize>, Error
                 }
             }
             Action::Read => {}
-            Action::Transaction(_) if operation.only_looks() => {}
+            Action::Transaction(_) if operation.is_read_only() => {}
             _ => return error(format!("this consistency is defined for reads and writes, not for {}", operation.name)),
         }
     }

@@ -7,6 +7,9 @@ use crate::Value;
 use crate::work::Exhausted;
 use serde::Serialize;
 
+// The released name.
+pub use self::Mismatch as Misfit;
+
 /// The answer to one question about one history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Verdict {
@@ -15,7 +18,7 @@ pub struct Verdict {
     /// An order that explains every answer; beside a misfit, the longest beginning of one, on the misfit's key.
     pub order: Vec<Point>,
     /// Where no order is left.
-    pub misfit: Option<Misfit>,
+    pub misfit: Option<Mismatch>,
     /// Other violations: one example of each kind.
     pub findings: Vec<Finding>,
     /// What the verdict rests on, or why there is none.
@@ -57,7 +60,7 @@ pub struct Point {
 
 /// The operation that fits nowhere.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Misfit {
+pub struct Mismatch {
     /// Under linearizability the first whose answer leaves no order; otherwise one that the longest order lacks.
     pub operation: usize,
     /// Some of the states in which the orders that come this far leave its object.

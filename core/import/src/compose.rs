@@ -28,7 +28,7 @@ mod variables;
 use super::assumed;
 use super::quantity::bytes;
 use super::tree::{each, entries, field, labels, misfit, need, note_others, read, text as word};
-use super::{Beside, Imported, counted};
+use super::{FileLoader, Imported, counted};
 use files::Files;
 use project::Project;
 use std::collections::BTreeSet;
@@ -81,7 +81,7 @@ struct Service {
     optional: BTreeSet<String>,
 }
 
-pub(super) fn read_file(name: &str, text: &str, beside: Beside) -> Result<Imported, ScenarioError> {
+pub(super) fn read_file(name: &str, text: &str, beside: FileLoader) -> Result<Imported, ScenarioError> {
     let mut files = Files::new(beside);
     read_all(name, text, &mut files).map_err(|error| files.placed(error))
 }

@@ -45,7 +45,7 @@ use super::tree::{Ignored, each, misfit, read};
 use super::{Imported, assumed, counted};
 use admission::Admission;
 use object::{Key, Object};
-use pod::Made;
+use pod::Converted;
 use rules::Rules;
 pub(super) use source::{begins, claims};
 use std::collections::{BTreeMap, BTreeSet};
@@ -92,7 +92,7 @@ impl Context {
 
 /// A service with its namespace.
 struct Placed {
-    made: Made,
+    made: Converted,
     key: Key,
 }
 

@@ -37,6 +37,9 @@ use table::{ColumnMap, TableError};
 pub use incoming::{Incoming, open_long_scenario};
 pub use several::open_several;
 
+// The released name.
+pub use self::FileLoader as Beside;
+
 /// What was read from a file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Imported {
@@ -79,7 +82,7 @@ pub const FORMATS: &[(&str, Format, &[&str])] = &[
 ];
 
 /// Gives the bytes of another file, by its path from the folder of the file that is read; `None` where there is none.
-pub type Beside<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
+pub type FileLoader<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 
 /// Reads a file of any known format: by the ending of its name, or else by what stands in it.
 ///
@@ -97,7 +100,7 @@ pub fn open_beside(
     format: Option<Format>,
     name: &str,
     bytes: &[u8],
-    beside: Beside,
+    beside: FileLoader,
 ) -> Result<Imported, ScenarioError> {
     let incoming = Incoming::new(bytes).map_err(incoming::fault)?;
     if let Some(format) = incoming.log(format, name) {
@@ -175,7 +178,7 @@ pub fn open_as(format: Format, name: &str, bytes: &[u8]) -> Result<Imported, Sce
     open_beside(Some(format), name, bytes, &|_| None)
 }
 
-fn read(format: Format, name: &str, text: &str, beside: Beside) -> Result<Imported, ScenarioError> {
+fn read(format: Format, name: &str, text: &str, beside: FileLoader) -> Result<Imported, ScenarioError> {
     let title = title(name);
     let in_yaml = matches!(format, Format::Compose | Format::Kubernetes | Format::Wfcommons);
     let text = &*if in_yaml { mended(text) } else { Cow::Borrowed(text) };

@@ -4,7 +4,7 @@
 //! to its file. Of a Kubernetes object that is a document in two files, the later counts.
 
 use super::kubernetes::object::{self, Key};
-use super::{Beside, Format, Imported, read};
+use super::{FileLoader, Format, Imported, read};
 use std::collections::BTreeMap;
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{self, Node};
@@ -27,7 +27,7 @@ pub fn open_several(
     format: Format,
     title: &str,
     files: &[(&str, &str)],
-    beside: Beside,
+    beside: FileLoader,
 ) -> Result<Imported, ScenarioError> {
     let (mut parts, mut notes) = (Vec::<Part>::new(), Vec::new());
     let mut places = BTreeMap::new();

@@ -60,9 +60,12 @@ pub use model::Textbook;
 pub use replicas::Step;
 pub use report::{About, Counterexample, Counterexample as Catch};
 pub use schedule::Schedule;
-pub use subject::Subject;
+pub use subject::LabInput;
 pub use switchyard_diagram::{Exploration, Outcome};
 pub use switchyard_explore::{Limits, Progress};
+
+// The released name.
+pub use self::LabInput as Subject;
 
 /// Why there are no futures to sample.
 fn never(condition: &str) -> String {

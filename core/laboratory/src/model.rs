@@ -3,7 +3,7 @@
 use super::Exploration;
 use super::report::exploration;
 use serde::{Deserialize, Serialize};
-use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
+use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Text, ViolatedProperty, text};
 use switchyard_explore::two_phase_commit::{self, TwoPhaseCommit};
 use switchyard_explore::{Describe, Description, Expect, Limits, Progress, explore, paxos};
 use switchyard_scenario::Problem;
@@ -141,7 +141,7 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
             let Text { en, zh } = name(property.name);
             let text =
                 text!("Safety violated at step {at}: expected that {en}.", "安全性在第 {at} 步被违反：本应{zh}。");
-            recording.broken = Some(Broken { promise: property.name, at, text });
+            recording.broken = Some(ViolatedProperty { promise: property.name, at, text });
             break;
         }
     }
@@ -157,5 +157,5 @@ fn draw(recording: &mut Recording, Description { lane, received, sent, becomes, 
     }
     let message = |(to, label)| Message { from: lane, to, sent: at, arrived: None, label };
     recording.messages.extend(sent.into_iter().map(message));
-    recording.marks.extend(becomes.map(|(en, zh)| Mark { lane, at, text: Text { en, zh }, tone: Tone::Plain }));
+    recording.marks.extend(becomes.map(|(en, zh)| Mark { lane, at, text: Text { en, zh }, tone: Severity::Plain }));
 }

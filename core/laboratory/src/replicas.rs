@@ -25,7 +25,7 @@ use switchyard_consensus::{
     ReplicaSet, Request, RequestId, Role, Settings as _, Stamp, raft,
 };
 use switchyard_trace::check::LogChecker;
-use switchyard_trace::predicate::{Happened, Happening};
+use switchyard_trace::predicate::{EventCategories, EventCategory};
 
 /// The most messages on their way; later ones are lost.
 const NETWORK_MAX: usize = 250;
@@ -66,7 +66,7 @@ pub(super) struct Replicas {
     pub taken: [u8; Step::KINDS],
     pub broken: Option<(Guarantee, ReplicaId)>,
     /// What the last step did.
-    pub happened: Happened,
+    pub happened: EventCategories,
     /// Kept only for a picture.
     events: Option<Vec<Event>>,
 }
@@ -94,7 +94,7 @@ impl Replicas {
             floor: Index::ZERO,
             taken: [0; Step::KINDS],
             broken: None,
-            happened: Happened::default(),
+            happened: EventCategories::default(),
             events: recorded.then(Vec::new),
         };
         all.iter().for_each(|id| replicas.start(id));
@@ -142,7 +142,7 @@ impl Replicas {
 
     /// False, with nothing changed, for a step that cannot be taken.
     pub fn take(&mut self, step: &Step) -> bool {
-        self.happened = Happened::default();
+        self.happened = EventCategories::default();
         let taken = self.broken.is_none() && self.try_to_take(step).is_some();
         self.taken[step.verb()] = self.taken[step.verb()].saturating_add(taken.into());
         taken
@@ -180,7 +180,7 @@ impl Replicas {
                 }
                 self.checker.crashed(*id);
                 self.note(Event::Restarted(*id));
-                self.happened = Happening::Crash.into();
+                self.happened = EventCategory::Crash.into();
                 self.start(*id);
             }
             Step::Deliver(pick) => self.deliver(self.place_of(pick)?),

@@ -79,7 +79,7 @@ impl Budget {
 }
 
 /// A walk that meets a hunt's condition, shortened.
-pub(super) struct Walked {
+pub(super) struct ShrunkWalk {
     pub schedule: Schedule,
     pub steps_before: usize,
     pub storyboard: Vec<Text>,
@@ -179,7 +179,7 @@ impl Schedule {
     }
 
     /// The walk of a seed, if it meets `condition`: shortened, and with the parameters of `given` wherever those do.
-    pub(super) fn counterexample(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<Walked> {
+    pub(super) fn counterexample(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<ShrunkWalk> {
         let promised = Condition::AnyBut(Guarantee::Linearizability);
         let is_lax = matches!(condition, Condition::AnyViolation) && setting::reads_locally(&self.control);
         let condition = if is_lax { &promised } else { condition };
@@ -198,7 +198,7 @@ impl Schedule {
         let verdict = [condition.met(broken)].into_iter().chain(setting::causes(&self.control, broken)).chain(changes);
         let mut storyboard = storyboard(self.start(false), &self.control, &self.steps);
         storyboard.push(setting::joined(verdict));
-        Some(Walked { schedule: self, steps_before, storyboard })
+        Some(ShrunkWalk { schedule: self, steps_before, storyboard })
     }
 
     /// After each step, random walks that are a little longer than what is left of the run.

@@ -18,7 +18,7 @@ use switchyard_diagram::{Chance, Text, text};
 use switchyard_scenario::{Input, Scenario, Step};
 use switchyard_session::export::drifts_too_far;
 use switchyard_session::link;
-use switchyard_trace::predicate::{Facts as _, Happened, Predicate};
+use switchyard_trace::predicate::{EventCategories, Facts as _, Predicate};
 use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 use switchyard_world::swarm;
 use switchyard_world::world::World;
@@ -156,14 +156,14 @@ struct Hit {
 
 /// What the events of one step were.
 #[derive(Default)]
-struct Seen {
-    happened: Happened,
+struct StepEvents {
+    happened: EventCategories,
     read: bool,
 }
 
-impl Sink for Seen {
+impl Sink for StepEvents {
     fn emit(&mut self, event: Event, _: &[Candidate]) {
-        self.happened = self.happened.and(Happened::of(&event));
+        self.happened = self.happened.and(EventCategories::of(&event));
         self.read |= matches!(event.kind, EventKind::ReadAnswered { .. });
     }
 }
@@ -207,7 +207,7 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
     let is_costly = matches!(condition, Condition::Sentence(sentence) if sentence.has_figure());
     let wants_reads = matches!(condition, Condition::Violation(Guarantee::Linearizability));
     for step in 1..=STEPS_MAX {
-        let mut seen = Seen::default();
+        let mut seen = StepEvents::default();
         let ended = world.run_some(until, 1, &mut seen);
         let is_stale = wants_reads && seen.read && world.figure("control.stale_reads") > Some(0.0);
         let broken = world.broken().map(|it| Guarantee::Log(it.invariant));

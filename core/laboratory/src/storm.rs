@@ -4,7 +4,7 @@
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
-use switchyard_scenario::{All, ChangeWay, Impair, Input, Slow, Step, Way};
+use switchyard_scenario::{All, ChangeWay, DirectedLink, Impair, Input, Slow, Step};
 
 /// What a turn does.
 pub type Kind = fn(&mut Storm);
@@ -151,7 +151,7 @@ impl Storm {
         self.on_node(Input::RemoveMember);
         self.add(Input::Timeout(second.clone()));
         self.now = self.now + self.hop + Duration::from_millis(1);
-        self.add(Input::Cut(Way { from: second.clone(), to: removed.clone() }));
+        self.add(Input::Cut(DirectedLink { from: second.clone(), to: removed.clone() }));
         self.now = self.now + self.hop;
         self.add(Input::RemoveMember(removed.clone()));
         self.wait(8);
@@ -193,8 +193,8 @@ impl Storm {
     /// Two nodes do not hear each other, and both hear the rest.
     fn cut_link(&mut self) {
         if let [one, other, ..] = &self.shuffled()[..] {
-            self.add(Input::Cut(Way { from: one.clone(), to: other.clone() }));
-            self.add(Input::Cut(Way { from: other.clone(), to: one.clone() }));
+            self.add(Input::Cut(DirectedLink { from: one.clone(), to: other.clone() }));
+            self.add(Input::Cut(DirectedLink { from: other.clone(), to: one.clone() }));
         }
     }
 

@@ -23,7 +23,7 @@ const REPLICA_STATES_MAX: u64 = 3_000_000;
 
 /// An experiment, a scenario of the scheduler, or a history or trace from elsewhere.
 #[derive(Clone, Debug)]
-pub struct Subject {
+pub struct LabInput {
     text: String,
     kind: Kind,
     builtin: Option<&'static Builtin>,
@@ -38,7 +38,7 @@ enum Kind {
     Recorded(Box<Recording>),
 }
 
-impl Subject {
+impl LabInput {
     /// Opens the name of a built-in of the laboratory or the playground, a link of either, or the text of a file.
     ///
     /// # Errors
@@ -50,7 +50,7 @@ impl Subject {
     /// The same with some values of a scenario replaced. For a ShiViz log, `execution` (from 1) and `pattern` can be set.
     ///
     /// # Errors
-    /// As for [`Subject::open`].
+    /// As for [`LabInput::open`].
     pub fn open_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, String> {
         let short = text.trim();
         let name = short.strip_prefix('#').unwrap_or(short);

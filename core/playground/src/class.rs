@@ -97,7 +97,7 @@ impl Class {
             return Err(none.to_owned());
         }
         let (mut entries, mut seen, mut verdicts) = (Vec::new(), BTreeSet::new(), BTreeMap::new());
-        for pasted::Found { line, mut name, code } in found {
+        for pasted::PastedCode { line, mut name, code } in found {
             if name.is_empty() {
                 name = lang.pick(format!("line {line}"), format!("第 {line} 行"));
             }

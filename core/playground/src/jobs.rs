@@ -15,7 +15,7 @@ use switchyard_base::policy::{Policy, Value};
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{NodeSpec, Policies, Problem, Scenario, Source, TaskSpec, VERSION};
 use switchyard_session::session::Session;
-use switchyard_world::view::Stretch;
+use switchyard_world::view::TaskPhase;
 
 /// The most jobs of a plan.
 pub const JOBS_MAX: usize = 200;
@@ -261,7 +261,7 @@ impl Plan {
         order.order_by_key(|place| self.jobs[*place].arrival);
         let place = |task: TaskId| order.get(task.index()).copied();
         let mut bars: Vec<Bar> = Vec::new();
-        for span in session.spans().iter().filter(|span| span.stretch == Stretch::Run) {
+        for span in session.spans().iter().filter(|span| span.stretch == TaskPhase::Run) {
             let (Some(job), Some(end)) = (place(span.task), span.end) else { continue };
             match bars.last_mut() {
                 Some(last) if last.job == job && last.end == span.start => last.end = end,

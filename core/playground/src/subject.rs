@@ -3,10 +3,13 @@
 use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{Binding, Input, Scenario};
 
+// The released name.
+pub use self::PictureKind as Subject;
+
 /// What a scenario is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Subject {
+pub enum PictureKind {
     /// The whole system: gateway, control plane and workers.
     Cluster,
     /// A queue discipline on one node.
@@ -34,7 +37,7 @@ pub enum Subject {
 /// Queue disciplines that divide the room of nodes.
 const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
 
-impl Subject {
+impl PictureKind {
     /// The subject of a scenario: the first rule that applies.
     pub fn of(scenario: &Scenario) -> Self {
         let scripted = |is: fn(&Input) -> bool| scenario.script.iter().any(|step| is(&step.input));
@@ -68,24 +71,24 @@ impl Subject {
     }
 }
 
-fn of_batch(scenario: &Scenario) -> Subject {
+fn of_batch(scenario: &Scenario) -> PictureKind {
     let is_packed = scenario.batch.as_ref().is_some_and(|batch| {
         !batch.queues.is_empty() || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
     });
-    if is_packed { Subject::Packing } else { Subject::Job }
+    if is_packed { PictureKind::Packing } else { PictureKind::Job }
 }
 
-fn of_replicas(scenario: &Scenario) -> Subject {
+fn of_replicas(scenario: &Scenario) -> PictureKind {
     let is_about_logs = |input: &Input| {
         matches!(input, Input::LyingDisk { .. } | Input::CorruptDisk { .. } | Input::Snapshot(_) | Input::FillDisk(_))
     };
     match () {
-        () if scenario.control.as_ref().is_some_and(|control| control.key() == "paxos") => Subject::Paxos,
+        () if scenario.control.as_ref().is_some_and(|control| control.key() == "paxos") => PictureKind::Paxos,
         () if !scenario.logs.is_empty() || scenario.script.iter().any(|step| is_about_logs(&step.input)) => {
-            Subject::Logs
+            PictureKind::Logs
         }
-        () if scenario.control.as_ref().is_some_and(compacts_early) => Subject::Logs,
-        () => Subject::Cluster,
+        () if scenario.control.as_ref().is_some_and(compacts_early) => PictureKind::Logs,
+        () => PictureKind::Cluster,
     }
 }
 
@@ -95,7 +98,7 @@ fn compacts_early(control: &ControlPolicy) -> bool {
     place.is_some_and(|place| (1..1_000).contains(&control.values().integer(place)))
 }
 
-fn of_policies(scenario: &Scenario) -> Subject {
+fn of_policies(scenario: &Scenario) -> PictureKind {
     let (policies, sources) = (&scenario.policies, &scenario.workload);
     let tasks = || sources.iter().flat_map(|source| &source.tasks);
     let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
@@ -109,19 +112,19 @@ fn of_policies(scenario: &Scenario) -> Subject {
     let is_crashed = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
     let has_regions = scenario.nodes.iter().any(|node| node.region.is_some());
     match () {
-        () if scenario.services.iter().any(|service| service.fails.is_some()) => Subject::Autoscale,
-        () if !scenario.services.is_empty() => Subject::Cluster,
-        () if scenario.redundancy.is_some() || policies.detector.is_some() => Subject::Detector,
-        () if sources.is_empty() => Subject::Cluster,
-        () if !policies.heal.is_empty() && policies.detect.is_some() && !has_clients => Subject::Cluster,
-        () if !policies.heal.is_empty() && nodes > 1 => Subject::Balance,
-        () if has_clients => Subject::Requests,
-        () if tasks().any(|task| !task.after.is_empty()) => Subject::Job,
-        () if !is_late && nodes > 1 && sources.iter().any(|source| source.keys.is_some()) => Subject::Ring,
-        () if is_late && (has_sizes || PACKING_QUEUES.contains(&policies.queue.key())) => Subject::Packing,
-        () if nodes <= 1 => Subject::Queue,
-        () if is_late && is_bag => Subject::Job,
-        () if is_crashed && policies.detect.is_some() && !has_regions => Subject::Cluster,
-        () => Subject::Balance,
+        () if scenario.services.iter().any(|service| service.fails.is_some()) => PictureKind::Autoscale,
+        () if !scenario.services.is_empty() => PictureKind::Cluster,
+        () if scenario.redundancy.is_some() || policies.detector.is_some() => PictureKind::Detector,
+        () if sources.is_empty() => PictureKind::Cluster,
+        () if !policies.heal.is_empty() && policies.detect.is_some() && !has_clients => PictureKind::Cluster,
+        () if !policies.heal.is_empty() && nodes > 1 => PictureKind::Balance,
+        () if has_clients => PictureKind::Requests,
+        () if tasks().any(|task| !task.after.is_empty()) => PictureKind::Job,
+        () if !is_late && nodes > 1 && sources.iter().any(|source| source.keys.is_some()) => PictureKind::Ring,
+        () if is_late && (has_sizes || PACKING_QUEUES.contains(&policies.queue.key())) => PictureKind::Packing,
+        () if nodes <= 1 => PictureKind::Queue,
+        () if is_late && is_bag => PictureKind::Job,
+        () if is_crashed && policies.detect.is_some() && !has_regions => PictureKind::Cluster,
+        () => PictureKind::Balance,
     }
 }

@@ -52,7 +52,7 @@ mod growth;
 use crate::queue::Item;
 use std::fmt;
 use std::sync::Arc;
-use switchyard_base::candidate::{Candidate, Verdict, Who};
+use switchyard_base::candidate::{Candidate, CandidateId, Verdict};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::policy::script::Scripted;
@@ -179,7 +179,7 @@ impl Context<'_> {
     pub fn note_search(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
         if let Some(why) = &mut self.why {
             let verdict = if proved { Verdict::Proved } else { Verdict::Unproved };
-            why.insert(0, Candidate { who: Who::Bound, score: bound, verdict });
+            why.insert(0, Candidate { who: CandidateId::Bound, score: bound, verdict });
             why.push(Candidate::node(node, value));
         }
     }

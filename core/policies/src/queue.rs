@@ -40,6 +40,9 @@ mod drf;
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod growth;
+
+// The released names.
+pub use self::{EnqueueReason as Entrance, RemainingWork as Left};
 #[cfg(test)]
 mod one_machine;
 #[cfg(test)]
@@ -70,7 +73,7 @@ pub struct Item {
     /// What it has done of its work: its attained service. A task that is begun anew has done nothing.
     pub done: Duration,
     /// What is really left. Queues only carry it.
-    pub left: Left,
+    pub left: RemainingWork,
     /// The smaller number goes first.
     pub priority: i32,
     /// When it should be done, [`Time::NEVER`] without a deadline.
@@ -95,13 +98,13 @@ pub struct Item {
 /// What is really left of a task's work: the world's to know, not a policy's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(Rust, packed(2))] // an item stays as small as without the class
-pub struct Left {
+pub struct RemainingWork {
     work: Duration,
     /// For scripts. It stands here because the released [`Item`] can gain no field.
     class: ClassId,
 }
 
-impl Left {
+impl RemainingWork {
     #[doc(hidden)]
     pub fn new(left: Duration) -> Self {
         Self::of_class(left, ClassId(0))
@@ -125,7 +128,7 @@ impl Left {
 
 /// How a task comes into a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Entrance {
+pub enum EnqueueReason {
     /// For the first time, or anew after its node was lost.
     Arrived,
     /// It was running and another took its place.
@@ -178,7 +181,7 @@ pub struct Cluster<'a> {
 /// `peek(now)` showed. A queue that is not empty may show nothing, when nothing should run yet.
 pub trait QueueDiscipline: Send {
     /// Takes `item` in.
-    fn enqueue(&mut self, now: Time, item: Item, entrance: Entrance);
+    fn enqueue(&mut self, now: Time, item: Item, entrance: EnqueueReason);
 
     /// The task that would run next.
     fn peek(&mut self, now: Time) -> Option<&Item>;

@@ -17,14 +17,14 @@ pub use elastic::DATA_NODES;
 pub use resilience::Setting;
 
 use super::{Binding, Policies, Scenario, VERSION};
-use parts::{Region, Regions, Room};
+use parts::{LargestNodes, Region, Regions};
 use std::collections::BTreeSet;
 use std::fmt;
 use switchyard_base::clock::{LONGEST, Time};
 use switchyard_base::hint::{self, hint};
 use switchyard_consensus::Plan;
 use switchyard_policies::place::PlacePolicy;
-use switchyard_trace::predicate::Subject;
+use switchyard_trace::predicate::ExpectationTarget;
 
 /// The most nodes, those that the script adds included.
 pub const NODES: usize = 10_000;
@@ -112,7 +112,7 @@ impl Scenario {
         let regions = Regions::of(self);
         self.check_network(&regions)?;
         self.check_policies()?;
-        let room = Room::of(self);
+        let room = LargestNodes::of(self);
         let mut tasks = 0;
         for (place, source) in self.workload.iter().enumerate() {
             source.check(self, &room, &regions, &mut tasks).map_err(|p| p.within(place).within("workload"))?;
@@ -288,7 +288,7 @@ impl Scenario {
             let fault = |message: String| Err(Problem::new("", message).within(name).within("expect"));
             if let Err(message) = self.knows_figure(name) {
                 // One word is a figure or nothing; more are a sentence.
-                match Subject::parse(name).and_then(|subject| subject.check(&self.names())) {
+                match ExpectationTarget::parse(name).and_then(|subject| subject.check(&self.names())) {
                     Err(mistake) if name.trim().contains(' ') => return fault(mistake.to_string()),
                     Err(_) => return fault(message),
                     Ok(()) => {}

@@ -1,6 +1,6 @@
 //! Inputs: the actions that a user or a script can apply to a run.
 
-use super::{Client, Errors, Fails, Image, NodeSpec, Spell, Submit};
+use super::{Client, Errors, Fails, Image, NodeSpec, Submit, TimedCondition};
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Stack;
@@ -89,7 +89,7 @@ pub enum Input {
     /// `others` stands for the control nodes that are not named.
     Partition(Vec<Vec<String>>),
     /// Cuts a link in one direction, until `heal`.
-    Cut(Way),
+    Cut(DirectedLink),
     /// Heals all partitions, cuts, isolations and impaired links; written `heal: all`.
     Heal(All),
     /// Forces an election timeout on the named control node, which starts an election.
@@ -202,9 +202,9 @@ pub enum Input {
     /// Changes the standby mode of spares, `policies.standby`.
     SetStandby(StandbyPolicy),
     /// Pauses a worker for a given time, then resumes it.
-    Stall(Spell),
+    Stall(TimedCondition),
     /// Makes a worker show signs of failure for a given time, then crash.
-    Warn(Spell),
+    Warn(TimedCondition),
     /// Cancels all open requests of the named class.
     Cancel(String),
     /// Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts.
@@ -267,9 +267,9 @@ impl Input {
 
 /// One-way network link. Each end is a node name, `gateway`, or `client/` followed by a class.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Way"))]
 #[serde(deny_unknown_fields)]
-pub struct Way {
+pub struct DirectedLink {
     /// Name of the sender.
     pub from: String,
     /// Name of the receiver.

@@ -1,6 +1,6 @@
 //! Workers named by a label where a step expects a name: `crash: zone=a`.
 
-use super::{HOSTNAME, Impair, Input, NodeSpec, REGION, Slow, Spell, Way};
+use super::{DirectedLink, HOSTNAME, Impair, Input, NodeSpec, REGION, Slow, TimedCondition};
 use std::collections::BTreeMap;
 
 /// The labels of Kubernetes that have a short key, as in `switchyard cluster`.
@@ -55,9 +55,9 @@ impl Input {
             | Self::Uncordon(node)
             | Self::CorruptResults(node)
             | Self::Slow(Slow { node, .. })
-            | Self::Stall(Spell { node, .. })
-            | Self::Warn(Spell { node, .. }) => Some(node),
-            Self::Cut(Way { from, to }) | Self::Impair(Impair { from, to, .. }) => {
+            | Self::Stall(TimedCondition { node, .. })
+            | Self::Warn(TimedCondition { node, .. }) => Some(node),
+            Self::Cut(DirectedLink { from, to }) | Self::Impair(Impair { from, to, .. }) => {
                 Some(if from.contains('=') { from } else { to })
             }
             _ => None,

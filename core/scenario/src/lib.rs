@@ -50,8 +50,8 @@ pub use elastic::{
 pub use faults::{FaultRates, Faults};
 pub use figure::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 pub use input::{
-    ALL, All, CLIENT, CONTROL, ChangeWay, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay, Rollout, Slow,
-    Step, Way,
+    ALL, All, CLIENT, CONTROL, ChangeWay, DirectedLink, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay,
+    Rollout, Slow, Step,
 };
 #[doc(hidden)]
 pub use label::Label;
@@ -62,7 +62,7 @@ pub use policies::Policies;
 #[doc(hidden)]
 pub use read::checked;
 pub use read::{ScenarioError, TEXT_LIMIT, from_text};
-pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, Spell};
+pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, TimedCondition};
 #[cfg(feature = "schema")]
 pub use schema::schema;
 #[doc(hidden)]
@@ -85,6 +85,9 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::graph::Graph;
 use switchyard_consensus::ControlPolicy;
 use switchyard_policies::retry::RetryPolicy;
+
+// The released names.
+pub use self::{DirectedLink as Way, TimedCondition as Spell};
 
 /// The format version that this program writes.
 pub const VERSION: u32 = 1;

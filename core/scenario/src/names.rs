@@ -2,7 +2,7 @@
 
 use super::{Input, Scenario};
 use std::collections::BTreeSet;
-use switchyard_trace::predicate::{Knows, Names};
+use switchyard_trace::predicate::{MetricValidator, Names};
 
 impl Scenario {
     /// The classes of its tasks, in the order in which it names them.
@@ -35,7 +35,7 @@ impl Scenario {
             }
         }
         let tasks = self.workload.iter().flat_map(|source| &source.tasks).filter_map(|task| task.name.clone());
-        let figures: Knows = Box::new(|name| self.knows_figure(name));
+        let figures: MetricValidator = Box::new(|name| self.knows_figure(name));
         Names { workers, control, tasks: tasks.collect(), figures: Some(figures) }
     }
 }

@@ -43,9 +43,9 @@ pub struct Errors {
 
 /// Temporary condition of a worker, for the steps `stall` and `warn`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Spell"))]
 #[serde(deny_unknown_fields)]
-pub struct Spell {
+pub struct TimedCondition {
     /// Name of the worker, or a label such as `zone=a`.
     pub node: String,
     /// Duration of the condition.

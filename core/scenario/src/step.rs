@@ -1,7 +1,8 @@
 //! Reading and writing a step of the script: a map with `at` and exactly one input.
 
 use super::{
-    All, ChangeWay, Client, Errors, Impair, Input, NodeSpec, ReadWay, Rollout, Slow, Spell, Step, Submit, Way,
+    All, ChangeWay, Client, DirectedLink, Errors, Impair, Input, NodeSpec, ReadWay, Rollout, Slow, Step, Submit,
+    TimedCondition,
 };
 use serde::de::{self, Deserialize, Deserializer};
 use serde::ser::{Serialize, SerializeMap, Serializer};
@@ -36,7 +37,7 @@ struct Fields {
     set_place: Option<PlacePolicy>,
     set_predict: Option<PredictPolicy>,
     partition: Option<Vec<Vec<String>>>,
-    cut: Option<Way>,
+    cut: Option<DirectedLink>,
     heal: Option<All>,
     timeout: Option<String>,
     transfer: Option<String>,
@@ -75,8 +76,8 @@ struct Fields {
     set_detect: Option<DetectPolicy>,
     set_heal: Option<Stack<Heal>>,
     set_standby: Option<StandbyPolicy>,
-    stall: Option<Spell>,
-    warn: Option<Spell>,
+    stall: Option<TimedCondition>,
+    warn: Option<TimedCondition>,
     cancel: Option<String>,
     corrupt_disk: Option<CorruptDisk>,
     corrupt_results: Option<String>,

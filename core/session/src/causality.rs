@@ -10,5 +10,8 @@ mod kinds;
 mod silence;
 mod chain;
 
-pub use chain::{Chain, How, Link, Origin, cause, chain};
+pub use chain::{Chain, EdgeKind, Link, Origin, cause, chain};
 pub use cone::{Cone, cone};
+
+// The released name.
+pub use self::EdgeKind as How;

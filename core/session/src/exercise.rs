@@ -47,9 +47,12 @@ pub use judge::{Judge, Judged, Judging};
 use crate::builtin;
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Input, Problem, Scenario, Step};
-use switchyard_trace::predicate::{Happened, Predicate};
+use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
+
+// The released name.
+pub use self::RuleViolation as Foul;
 
 macro_rules! table {
     ($($key:literal),+ $(,)?) => {
@@ -121,7 +124,7 @@ pub struct Grade {
 
 /// Why inputs are not looked at.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Foul {
+pub enum RuleViolation {
     /// There are more than may be.
     TooMany(usize),
     /// This one is none that may be given.
@@ -130,7 +133,7 @@ pub enum Foul {
     Wrong(Problem),
 }
 
-impl std::fmt::Display for Foul {
+impl std::fmt::Display for RuleViolation {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::TooMany(most) => write!(f, "more than {most} inputs"),
@@ -171,12 +174,12 @@ pub fn read(key: &'static str, text: &str) -> Result<Exercise, String> {
 #[derive(Default)]
 struct Watch {
     fingerprint: Fingerprint,
-    happened: Happened,
+    happened: EventCategories,
 }
 
 impl Sink for Watch {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.happened = self.happened.and(Happened::of(&event));
+        self.happened = self.happened.and(EventCategories::of(&event));
         self.fingerprint.emit(event, candidates);
     }
 }
@@ -186,7 +189,7 @@ impl Exercise {
     ///
     /// # Errors
     /// Why they are not looked at.
-    pub fn grade(&self, inputs: &[Step]) -> Result<Grade, Foul> {
+    pub fn grade(&self, inputs: &[Step]) -> Result<Grade, RuleViolation> {
         self.grade_in(inputs, crate::start::world)
     }
 
@@ -195,16 +198,16 @@ impl Exercise {
         &self,
         inputs: &[Step],
         world: impl FnOnce(&Scenario) -> Result<World, Problem>,
-    ) -> Result<Grade, Foul> {
+    ) -> Result<Grade, RuleViolation> {
         self.allows(inputs)?;
         let mut played = self.scenario.clone();
         played.script.extend_from_slice(inputs);
-        let mut world = world(&played).map_err(Foul::Wrong)?;
+        let mut world = world(&played).map_err(RuleViolation::Wrong)?;
         let mut grade = Grade { reached: Vec::new(), broken: None, end: Vec::new(), fingerprint: 0 };
         let mut watch = Watch::default();
         loop {
             let before = world.next_seq();
-            watch.happened = Happened::default();
+            watch.happened = EventCategories::default();
             let over = world.run_some(Time::NEVER, 1, &mut watch);
             // Before the inputs may begin, nothing counts.
             if world.next_seq() > before {
@@ -214,28 +217,28 @@ impl Exercise {
                 break;
             }
         }
-        world.check_scripts().map_err(Foul::Wrong)?;
-        grade.end = self.end.iter().map(|sentence| sentence.holds(&world, Happened::default())).collect();
+        world.check_scripts().map_err(RuleViolation::Wrong)?;
+        grade.end = self.end.iter().map(|sentence| sentence.holds(&world, EventCategories::default())).collect();
         grade.fingerprint = watch.fingerprint.value();
         Ok(grade)
     }
 
     /// Whether these are inputs that may be given, as often.
-    fn allows(&self, inputs: &[Step]) -> Result<(), Foul> {
+    fn allows(&self, inputs: &[Step]) -> Result<(), RuleViolation> {
         if inputs.len() > self.inputs_max {
-            return Err(Foul::TooMany(self.inputs_max));
+            return Err(RuleViolation::TooMany(self.inputs_max));
         }
         // A code is untrusted input, and its replay has no bound but the exercise's own length.
         if inputs.iter().any(|step| step.input.has_script()) {
-            return Err(Foul::MayNot(switchyard_policies::script::KEY.to_owned()));
+            return Err(RuleViolation::MayNot(switchyard_policies::script::KEY.to_owned()));
         }
         match inputs.iter().map(|step| name_of(&step.input)).find(|name| !self.may.contains(name)) {
-            Some(name) => Err(Foul::MayNot(name)),
+            Some(name) => Err(RuleViolation::MayNot(name)),
             None => Ok(()),
         }
     }
 
-    fn look(&self, world: &World, happened: Happened, grade: &mut Grade) {
+    fn look(&self, world: &World, happened: EventCategories, grade: &mut Grade) {
         if let Some(next) = self.reach.get(grade.reached.len())
             && next.holds(world, happened)
         {

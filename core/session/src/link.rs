@@ -8,7 +8,7 @@
 pub use switchyard_base::limit::LINK_LIMIT;
 
 use crate::builtin;
-use crate::session::{BRANCHES_MAX, Departure, MARKS_MAX, Mark, NAME_MAX, Offshoot, Session, Tree};
+use crate::session::{BRANCHES_MAX, Departure, MARKS_MAX, Mark, NAME_MAX, Session, SharedBranch, Tree};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
@@ -187,7 +187,7 @@ fn is_first(place: &usize) -> bool {
 impl Packed {
     fn of(link: &Link) -> Self {
         let builtin = builtin::key_of(&link.scenario);
-        let branch = |branch: &Offshoot| PackedBranch {
+        let branch = |branch: &SharedBranch| PackedBranch {
             name: branch.name.clone(),
             parent: branch.parent.map(|(parent, _)| parent),
             from: branch.parent.map_or(Time::ZERO, |(_, from)| from),
@@ -238,10 +238,10 @@ impl Packed {
                 return Err(wrong(format!("{path}.parent: every branch but the first hangs on an earlier one")));
             }
             let parent = packed.parent.map(|parent| (parent, packed.from));
-            branches.push(Offshoot { name: packed.name, parent, known_until: packed.known, inputs: packed.inputs });
+            branches.push(SharedBranch { name: packed.name, parent, known_until: packed.known, inputs: packed.inputs });
         }
         if branches.is_empty() {
-            branches.push(Offshoot::default());
+            branches.push(SharedBranch::default());
         }
         let count = branches.len();
         if count > BRANCHES_MAX {

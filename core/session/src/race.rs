@@ -24,7 +24,7 @@ mod sweep;
 #[cfg(not(target_arch = "wasm32"))]
 mod parallel;
 
-pub use divergence::{Difference, Divergence, Doing, Move};
+pub use divergence::{Difference, Divergence, Move, WorkerAction};
 pub use estimate::Estimate;
 pub(crate) use figure::WORK;
 pub use figure::{Better, FIGURES, Figure, Unit, best};
@@ -42,6 +42,9 @@ use heat::{Heat, Outcome};
 use switchyard_scenario::Scenario;
 #[cfg(doc)]
 use switchyard_world::world::World;
+
+// The released name.
+pub use self::WorkerAction as Doing;
 
 /// Steps of a run between two words about how far it is.
 #[cfg(not(target_arch = "wasm32"))]

@@ -19,12 +19,15 @@ mod motion;
 mod watch;
 mod shared;
 
-pub use beside::Parting;
+pub use beside::BranchPoint;
 pub use contrast::{Contrast, Differs, contrast};
+
+// The released names.
+pub use self::{BranchPoint as Parting, SharedBranch as Offshoot};
 /// The released name of [`UserAction`].
 pub use history::UserAction as Deed;
 pub use history::{UNDO_MAX, UserAction};
-pub use shared::{Departure, MARKS_MAX, Mark, Offshoot, Tree};
+pub use shared::{Departure, MARKS_MAX, Mark, SharedBranch, Tree};
 pub use tree::{BRANCHES_MAX, BranchId, BranchView, NAME_MAX};
 pub use watch::{Advanced, Hit, Watch};
 

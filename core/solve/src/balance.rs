@@ -6,7 +6,7 @@ pub(super) mod places;
 
 use super::Problem;
 use super::answer::Answer;
-use super::given::Given;
+use super::json_input::JsonInput;
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
@@ -23,16 +23,16 @@ const WEIGHT_MAX: i64 = 1_000_000;
 const PICKS_MAX: u64 = 1_000_000;
 
 /// `weights` → `sequence_one_cycle`: as many picks as the weights sum to, over their greatest common divisor.
-pub(super) fn smooth_weighted_round_robin(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn smooth_weighted_round_robin(case: &JsonInput) -> Result<Answer, Problem> {
     cycle(case, "smooth_weighted_round_robin", "sequence_one_cycle")
 }
 
 /// `weights` → `sequence`: one cycle too.
-pub(super) fn lvs_weighted_round_robin(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn lvs_weighted_round_robin(case: &JsonInput) -> Result<Answer, Problem> {
     cycle(case, "lvs_weighted_round_robin", "sequence")
 }
 
-fn cycle(case: &Given, policy: &str, answer: &'static str) -> Result<Answer, Problem> {
+fn cycle(case: &JsonInput, policy: &str, answer: &'static str) -> Result<Answer, Problem> {
     let nodes = lettered(case)?;
     let sum: u64 = nodes.iter().map(|node| u64::from(node.weight)).sum();
     let picks = sum / nodes.iter().map(|node| u64::from(node.weight)).fold(0, greatest_common_divisor);
@@ -46,7 +46,7 @@ fn cycle(case: &Given, policy: &str, answer: &'static str) -> Result<Answer, Pro
 
 /// `weights`, `ops` → `nginx`: the backend of each request, in order. `["req", k]` is a request that stays until
 /// `["done", k]`.
-pub(super) fn least_connections(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn least_connections(case: &JsonInput) -> Result<Answer, Problem> {
     let mut nodes = lettered(case)?;
     let mut bench = Bench::new("least_connections");
     let mut held: BTreeMap<i64, NodeId> = BTreeMap::new();
@@ -70,7 +70,7 @@ pub(super) fn least_connections(case: &Given) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("nginx", Answer::Text(sequence))]))
 }
 
-fn read_op<'a>(op: &Given<'a>) -> Result<(&'a str, i64), Problem> {
+fn read_op<'a>(op: &JsonInput<'a>) -> Result<(&'a str, i64), Problem> {
     let parts = op.items()?;
     let [what, request] = &parts[..] else { return Err(op.not(r#"["req", k] or ["done", k]"#)) };
     match what.as_text()? {
@@ -127,7 +127,7 @@ impl Bench {
 }
 
 /// Nodes with the weights of the case. Those of weight 0 take no part.
-fn lettered(case: &Given) -> Result<Vec<NodeState>, Problem> {
+fn lettered(case: &JsonInput) -> Result<Vec<NodeState>, Problem> {
     let weights = case.list("weights")?;
     if weights.is_empty() || weights.len() > LETTERS {
         return Err(case.problem_at("weights", format!("expected 1 to {LETTERS} weights, not {}", weights.len())));
@@ -138,7 +138,7 @@ fn lettered(case: &Given) -> Result<Vec<NodeState>, Problem> {
 }
 
 /// Weights from 0 on, not all of them 0.
-fn read_weights(case: &Given, weights: &[Given]) -> Result<Vec<u32>, Problem> {
+fn read_weights(case: &JsonInput, weights: &[JsonInput]) -> Result<Vec<u32>, Problem> {
     let weights = weights.iter().map(|weight| Ok(weight.as_whole(0, WEIGHT_MAX)? as u32));
     let weights = weights.collect::<Result<Vec<_>, _>>()?;
     match weights.iter().any(|weight| *weight > 0) {

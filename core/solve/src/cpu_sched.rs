@@ -9,11 +9,11 @@ mod weights;
 
 use super::Problem;
 use super::answer::Answer;
-use super::given::{Given, short};
+use super::json_input::{JsonInput, short};
 use super::setting;
 use bounds::check_bounds;
 use chart::{Chart, Kind};
-use figures::{Telling, answer};
+use figures::{AnswerFormat, answer};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::order::Sort as _;
@@ -77,7 +77,7 @@ struct Job {
 
 /// `policy`, `jobs`, and at will `params` and `tie_break` → `per_job`, `avg`, `trace`, `makespan`, and for
 /// weights `sum_weighted_completion`; of a lottery `winner_sequence`, `finish`; with `tasks` instead of jobs see [`periodic`].
-pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let policy = read_policy(case)?;
     let params = case.settings("params")?;
     // Jobs that share a processor all run at once.
@@ -117,14 +117,14 @@ pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
         _ => Kind::Plain,
     };
     run(case, &scenario, context_switch, &mut chart)?;
-    let telling = Telling { weighted: policy.key() == "wspt", levels, scale: scale as f64 };
+    let telling = AnswerFormat { weighted: policy.key() == "wspt", levels, scale: scale as f64 };
     Ok(match policy.key() {
         "lottery" => timeshare::lottery_answer(&jobs, &order, &chart),
         _ => answer(&jobs, &order, &chart, telling),
     })
 }
 
-fn run(case: &Given, scenario: &Scenario, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
+fn run(case: &JsonInput, scenario: &Scenario, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
     let mut world = World::new(scenario).map_err(|problem| case.problem(problem.to_string()))?;
     world.set_context_switch(context_switch);
     match world.run_some(Time::NEVER, STEPS_MAX, chart) {
@@ -133,7 +133,7 @@ fn run(case: &Given, scenario: &Scenario, context_switch: Duration, chart: &mut 
     }
 }
 
-fn read_policy(case: &Given) -> Result<QueuePolicy, Problem> {
+fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     let name = case.text("policy")?;
     let Some((_, key)) = POLICIES.iter().find(|(known, _)| *known == name) else {
         let known: Vec<_> = POLICIES.iter().map(|(known, _)| *known).collect();
@@ -174,7 +174,7 @@ fn read_policy(case: &Given) -> Result<QueuePolicy, Problem> {
     })
 }
 
-fn read_param(given: &Given, kind: &ParamKind) -> Result<Value, Problem> {
+fn read_param(given: &JsonInput, kind: &ParamKind) -> Result<Value, Problem> {
     Ok(match kind {
         ParamKind::Duration { .. } => Value::Duration(ticks(given)?),
         ParamKind::Integer { min, max, .. } => Value::Integer(given.as_whole(*min, *max)?),
@@ -196,7 +196,7 @@ fn read_param(given: &Given, kind: &ParamKind) -> Result<Value, Problem> {
 }
 
 /// A list, or one entry of it alone.
-fn one_or_many<'a>(given: &Given<'a>) -> Result<Vec<Given<'a>>, Problem> {
+fn one_or_many<'a>(given: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
     if given.value().is_array() { given.items() } else { Ok(vec![given.clone()]) }
 }
 
@@ -228,7 +228,7 @@ fn arrival_first(tie_break: &str, source: &str) -> bool {
     !source.contains("mlfq.py")
 }
 
-fn read_jobs(case: &Given, policy: &QueuePolicy) -> Result<Vec<Job>, Problem> {
+fn read_jobs(case: &JsonInput, policy: &QueuePolicy) -> Result<Vec<Job>, Problem> {
     let given = case.list("jobs")?;
     if given.is_empty() || given.len() > JOBS_MAX {
         return Err(case.problem_at("jobs", format!("expected 1 to {JOBS_MAX} jobs, not {}", given.len())));
@@ -248,7 +248,7 @@ fn read_jobs(case: &Given, policy: &QueuePolicy) -> Result<Vec<Job>, Problem> {
     }
 }
 
-fn read_job(job: &Given, policy: &QueuePolicy) -> Result<Job, Problem> {
+fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
     let id = job.field("id", "a number or a text")?;
     if !id.value().is_number() && !id.value().is_string() {
         return Err(id.not("a number or a text"));
@@ -277,13 +277,13 @@ fn read_job(job: &Given, policy: &QueuePolicy) -> Result<Job, Problem> {
     Ok(Job { id: id.value().clone(), arrival, length: ticks_long, priority, deadline, period, weight, io: None })
 }
 
-fn ticks(given: &Given) -> Result<Duration, Problem> {
+fn ticks(given: &JsonInput) -> Result<Duration, Problem> {
     let ticks = given.as_number()?;
     let max = LONGEST / Duration::SECOND.0;
     Duration::from_secs_f64(ticks).ok_or_else(|| given.not(&format!("a number of ticks from 0 to {max}")))
 }
 
-fn above_zero(given: &Given) -> Result<Duration, Problem> {
+fn above_zero(given: &JsonInput) -> Result<Duration, Problem> {
     match ticks(given)? {
         Duration::ZERO => Err(given.not("a number of ticks from 0.000001 up")),
         ticks => Ok(ticks),

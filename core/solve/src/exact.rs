@@ -1,7 +1,7 @@
 //! Exact rational numbers, for the inputs and the answers of a case.
 
 use super::Problem;
-use super::given::Given;
+use super::json_input::JsonInput;
 use num_rational::Ratio;
 
 pub(super) type Fraction = Ratio<i128>;
@@ -11,7 +11,7 @@ const DIGITS_MOST: i128 = 1_000_000_000_000_000;
 const DECIMALS_MOST: usize = 6;
 
 /// A number from 0 up.
-pub(super) fn fraction(given: &Given) -> Result<Fraction, Problem> {
+pub(super) fn fraction(given: &JsonInput) -> Result<Fraction, Problem> {
     const EXPECTED: &str = "a number from 0 up with at most 15 digits, 6 of them decimals";
     let number = given.as_number()?;
     if !(0.0..=DIGITS_MOST as f64).contains(&number) {
@@ -30,7 +30,7 @@ pub(super) fn fraction(given: &Given) -> Result<Fraction, Problem> {
 }
 
 /// The same, above 0.
-pub(super) fn positive(given: &Given) -> Result<Fraction, Problem> {
+pub(super) fn positive(given: &JsonInput) -> Result<Fraction, Problem> {
     let fraction = fraction(given)?;
     if *fraction.numer() > 0 { Ok(fraction) } else { Err(given.not("a number above 0")) }
 }

@@ -11,7 +11,7 @@ pub(super) use yarn::solve as yarn;
 use super::Problem;
 use super::answer::Answer;
 use super::exact::{Fraction, fraction, number, positive};
-use super::given::Given;
+use super::json_input::JsonInput;
 use switchyard_base::order::Sort as _;
 use switchyard_world::stats;
 
@@ -19,12 +19,12 @@ use switchyard_world::stats;
 const USERS_MAX: usize = 10_000;
 
 /// `total`, `allocations`, `weights` → `shares`, `order`: the sorter of Mesos, ties by name.
-pub(super) fn mesos(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.field("total", "an object")?.fields()?;
     let total = total.iter().map(|(name, amount)| Ok((name, fraction(amount)?))).collect::<Result<Vec<_>, _>>()?;
     let weights = case.optional("weights")?.map_or(Ok(Vec::new()), |weights| weights.fields())?;
     let clients = case.field("allocations", "an object")?.fields()?;
-    let share = |(client, held): &(String, Given)| {
+    let share = |(client, held): &(String, JsonInput)| {
         let mut most = Fraction::default();
         for (resource, amount) in held.fields()? {
             let (amount, known) = (fraction(&amount)?, total.iter().find(|(name, _)| **name == resource));
@@ -47,7 +47,7 @@ pub(super) fn mesos(case: &Given) -> Result<Answer, Problem> {
 ///
 /// No user gets more than it demands. Those whose demand for their weight is the smallest are met first, and what is left
 /// is shared by weight, so that all that are not met have the same for their weight.
-pub(super) fn max_min(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn max_min(case: &JsonInput) -> Result<Answer, Problem> {
     let mut left = fraction(&case.field("capacity", "a number")?)?;
     let demands = fractions(&case.field("demands", "a list")?, fraction)?;
     let weights = weights(case, demands.len())?;
@@ -68,7 +68,7 @@ pub(super) fn max_min(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// `x` → `index`: Jain's, (Σx)² / (n Σx²); 1 when all are 0.
-pub(super) fn jain(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn jain(case: &JsonInput) -> Result<Answer, Problem> {
     let given = case.list("x")?;
     if given.is_empty() {
         return Err(case.problem_at("x", "expected at least one number"));
@@ -85,7 +85,7 @@ pub(super) fn jain(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// A list, each of which is read by `read`.
-fn fractions(given: &Given, read: fn(&Given) -> Result<Fraction, Problem>) -> Result<Vec<Fraction>, Problem> {
+fn fractions(given: &JsonInput, read: fn(&JsonInput) -> Result<Fraction, Problem>) -> Result<Vec<Fraction>, Problem> {
     let items = given.items()?;
     match items.len() > USERS_MAX {
         true => Err(given.problem(format!("expected at most {USERS_MAX} numbers, not {}", items.len()))),
@@ -94,7 +94,7 @@ fn fractions(given: &Given, read: fn(&Given) -> Result<Fraction, Problem>) -> Re
 }
 
 /// A weight for each user; 1 each where nothing is said.
-fn weights(case: &Given, users: usize) -> Result<Vec<Fraction>, Problem> {
+fn weights(case: &JsonInput, users: usize) -> Result<Vec<Fraction>, Problem> {
     let Some(given) = case.optional("weights")? else { return Ok(vec![Fraction::from(1); users]) };
     let weights = fractions(&given, positive)?;
     match weights.len() == users {

@@ -1,6 +1,6 @@
 //! Exercises about histories and stores. `switchyard-history` solves them; here its answers and errors become ours.
 
-use super::{Answer, Given, Problem, Solver};
+use super::{Answer, JsonInput, Problem, Solver};
 use serde_json::Value;
 
 pub(super) const KINDS: &[(&str, Solver)] = &[
@@ -16,7 +16,7 @@ pub(super) const KINDS: &[(&str, Solver)] = &[
     ("etcd/script", |case| solve("etcd/script", case)),
 ];
 
-fn solve(kind: &str, case: &Given) -> Result<Answer, Problem> {
+fn solve(kind: &str, case: &JsonInput) -> Result<Answer, Problem> {
     match switchyard_history::cases::solve_observed(kind, case.value(), &|object, key| case.reads().record(object, key))
     {
         Ok(Value::Object(fields)) => {

@@ -14,13 +14,13 @@ pub(super) use resources::{noderesources, preemption};
 
 use super::Problem;
 use super::answer::Answer;
-use super::given::Given;
+use super::json_input::JsonInput;
 use switchyard_algorithms::kube::{
     Filter, Invalid, Node, NodeAffinity, NodeId, NodeTerm, Plugin, PodTemplate, Profile, Scheduler, Status, TemplateId,
 };
 
 /// `preferred`, `added_affinity`, `nodes` → the score of each node.
-pub(super) fn node_affinity(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn node_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let preferred = read::preferred_nodes(&case.field("preferred", "a list")?)?;
     let added = case.field("added_affinity", "a list")?;
@@ -43,7 +43,7 @@ pub(super) fn node_affinity(case: &Given) -> Result<Answer, Problem> {
 
 /// `tolerations` and `nodes` with their taints → the score of each node; or `taints` → whether a node with them takes
 /// the pod.
-pub(super) fn taints(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let is_score = match plugin.as_text()? {
         "TaintToleration score" => true,
@@ -70,17 +70,17 @@ fn expect(answer: Answer) -> Answer {
 
 /// A scheduler on which one plugin is asked.
 struct Bench<'a> {
-    case: &'a Given<'a>,
+    case: &'a JsonInput<'a>,
     scheduler: Scheduler,
 }
 
 impl<'a> Bench<'a> {
-    fn new(case: &'a Given<'a>, profile: Profile) -> Result<Self, Problem> {
+    fn new(case: &'a JsonInput<'a>, profile: Profile) -> Result<Self, Problem> {
         let scheduler = Scheduler::new(profile).map_err(|invalid| found(case, &invalid))?;
         Ok(Self { case, scheduler })
     }
 
-    fn add(&mut self, given: &Given, node: Node) -> Result<NodeId, Problem> {
+    fn add(&mut self, given: &JsonInput, node: Node) -> Result<NodeId, Problem> {
         self.scheduler.add_node(node).map_err(|invalid| found(given, &invalid))
     }
 
@@ -89,7 +89,7 @@ impl<'a> Bench<'a> {
     }
 
     /// Binds a pod to the node that `given.node` names.
-    fn bind(&mut self, given: &Given, pod: PodTemplate) -> Result<(), Problem> {
+    fn bind(&mut self, given: &JsonInput, pod: PodTemplate) -> Result<(), Problem> {
         let name = given.field("node", "the name of a node")?;
         let node = self.scheduler.cluster().node_named(name.as_text()?);
         let node = node.ok_or_else(|| name.not("the name of a node"))?;
@@ -128,7 +128,7 @@ impl<'a> Bench<'a> {
 }
 
 /// What the engine finds wrong, at its place in the case.
-fn found(given: &Given, invalid: &Invalid) -> Problem {
+fn found(given: &JsonInput, invalid: &Invalid) -> Problem {
     given.problem_at(&invalid.path, &*invalid.message)
 }
 

@@ -15,7 +15,7 @@ mod balance;
 mod cpu_sched;
 mod exact;
 mod fairness;
-mod given;
+mod json_input;
 #[cfg(feature = "history")]
 mod history;
 mod kube;
@@ -32,10 +32,10 @@ mod unread;
 
 use answer::Answer;
 use balance::{hashing, places};
-use given::Given;
+use json_input::JsonInput;
 use serde_json::Value;
 use switchyard_scenario::Note;
-use unread::{Reads, Unread};
+use unread::{Reads, UnusedFields};
 
 /// The most notes that are told beside the answers.
 const NOTES_MAX: usize = 50;
@@ -65,7 +65,7 @@ impl Problem {
 }
 
 /// Solves one case of a kind.
-type Solver = fn(&Given) -> Result<Answer, Problem>;
+type Solver = fn(&JsonInput) -> Result<Answer, Problem>;
 
 /// Every kind of exercise.
 const KINDS: &[(&str, Solver)] = &[
@@ -214,14 +214,14 @@ pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
 impl Answers {
     fn add_document(&mut self, document: &Value, notes: &mut Vec<Note>) {
         let reads = Reads::default();
-        let document = Given::document(document, &reads);
+        let document = JsonInput::document(document, &reads);
         match solver(&document).and_then(|solver| Ok((solver, document.list("cases")?))) {
             Ok((solver, cases)) => {
                 let (mut shown, mut all_solved) = (Vec::new(), true);
                 for case in &cases {
                     let solved = solve_case(solver, case);
                     all_solved &= solved.is_ok();
-                    let unread = solved.as_ref().map(|answer| Unread::of(case, answer)).unwrap_or_default();
+                    let unread = solved.as_ref().map(|answer| UnusedFields::of(case, answer)).unwrap_or_default();
                     let mut answer = answer::labelled(case.label(), solved);
                     answer.add_notes(&unread.inner);
                     shown.push(answer);
@@ -244,7 +244,7 @@ impl Answers {
     }
 }
 
-fn solve_case(solver: Solver, case: &Given) -> Result<Answer, Problem> {
+fn solve_case(solver: Solver, case: &JsonInput) -> Result<Answer, Problem> {
     let answer = solver(case)?;
     match answer.is_finite() {
         true => Ok(answer),
@@ -252,14 +252,14 @@ fn solve_case(solver: Solver, case: &Given) -> Result<Answer, Problem> {
     }
 }
 
-fn solver(document: &Given) -> Result<Solver, Problem> {
+fn solver(document: &JsonInput) -> Result<Solver, Problem> {
     let kind = document.text("kind")?;
     let found = KINDS.iter().chain(OPTIONAL_KINDS).find(|(known, _)| *known == kind);
     found.map(|(_, solver)| *solver).ok_or_else(|| {
         let known: Vec<_> = kinds().chain(OPTIONAL_KINDS.iter().map(|(kind, _)| *kind)).collect();
         document.problem_at(
             "kind",
-            format!("there is no kind {}: expected one of {}", given::short(kind), known.join(", ")),
+            format!("there is no kind {}: expected one of {}", json_input::short(kind), known.join(", ")),
         )
     })
 }

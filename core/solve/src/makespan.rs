@@ -6,7 +6,7 @@
 use super::Problem;
 use super::answer::{Answer, numbers};
 use super::balance::Bench;
-use super::given::Given;
+use super::json_input::JsonInput;
 use switchyard_algorithms::optimize::{Budget, makespan};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::order::Sort as _;
@@ -15,7 +15,7 @@ const MACHINES_MAX: i64 = 1_000;
 const JOBS_MAX: usize = 1_000;
 
 /// `machines`, `lengths` → `lpt_makespan`, `list_scheduling_in_given_order`, `optimal`.
-pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.whole("machines", 1, MACHINES_MAX)? as usize;
     let given = case.list("lengths")?;
     if given.is_empty() || given.len() > JOBS_MAX {
@@ -38,7 +38,7 @@ pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// In microseconds, a tick being a second.
-fn length(given: &Given) -> Result<u64, Problem> {
+fn length(given: &JsonInput) -> Result<u64, Problem> {
     let max = LONGEST / JOBS_MAX as u64;
     let length = Duration::from_secs_f64(given.as_number()?).filter(|length| (1..=max).contains(&length.0));
     length.map(|length| length.0).ok_or_else(|| given.not(&format!("a length above 0 and at most {}", Duration(max))))

@@ -20,7 +20,7 @@ pub(super) use shop::job_shop;
 
 use super::Problem;
 use super::answer::Answer;
-use super::given::Given;
+use super::json_input::JsonInput;
 
 /// The most items, jobs, tasks or services of a case.
 const THINGS_MAX: usize = 1_000;
@@ -29,7 +29,7 @@ const THINGS_MAX: usize = 1_000;
 const PLACES_MAX: usize = 1_000;
 
 /// The list `key`, not longer than `max`.
-fn list<'a>(case: &Given<'a>, key: &str, max: usize) -> Result<Vec<Given<'a>>, Problem> {
+fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
     let list = case.list(key)?;
     match list.len() <= max {
         true => Ok(list),
@@ -38,26 +38,26 @@ fn list<'a>(case: &Given<'a>, key: &str, max: usize) -> Result<Vec<Given<'a>>, P
 }
 
 /// The list `key` of numbers, not longer than `max`.
-fn numbers<'a>(case: &Given<'a>, key: &str, max: usize) -> Result<Vec<Given<'a>>, Problem> {
+fn numbers<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
     let numbers = list(case, key, max)?;
     numbers.iter().try_for_each(|number| number.as_number().map(drop))?;
     Ok(numbers)
 }
 
 /// A list of numbers.
-fn row<'a>(given: &Given<'a>) -> Result<Vec<Given<'a>>, Problem> {
+fn row<'a>(given: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
     let numbers = given.items()?;
     numbers.iter().try_for_each(|number| number.as_number().map(drop))?;
     Ok(numbers)
 }
 
 /// The rows of the list `key`, which are lists of so many.
-fn rows<'a>(case: &Given<'a>, key: &str, rows: usize, columns: usize) -> Result<Vec<Vec<Given<'a>>>, Problem> {
+fn rows<'a>(case: &JsonInput<'a>, key: &str, rows: usize, columns: usize) -> Result<Vec<Vec<JsonInput<'a>>>, Problem> {
     let found = case.list(key)?;
     if found.len() != rows {
         return Err(case.problem_at(key, format!("expected {rows} lists, not {}", found.len())));
     }
-    let row = |given: &Given<'a>| {
+    let row = |given: &JsonInput<'a>| {
         let row = row(given)?;
         match row.len() == columns {
             true => Ok(row),
@@ -77,6 +77,6 @@ fn places(places: &[usize]) -> Answer {
 }
 
 /// The search for the optimum of this case gave up.
-fn gave_up(case: &Given) -> Problem {
+fn gave_up(case: &JsonInput) -> Problem {
     case.problem("the optimum of this case takes too long to find")
 }

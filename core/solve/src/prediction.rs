@@ -3,7 +3,7 @@
 use super::Problem;
 use super::answer::Answer;
 use super::exact::fraction;
-use super::given::Given;
+use super::json_input::JsonInput;
 use switchyard_policies::balance::bandit::Arms;
 use switchyard_policies::predict::exponential_average;
 use switchyard_policies::predict::least_squares::Line;
@@ -12,7 +12,7 @@ use switchyard_policies::predict::least_squares::Line;
 const NUMBERS_MAX: usize = 100_000;
 
 /// `alpha`, `initial`, `observations` → `predictions`: the first before anything was observed.
-pub(super) fn exponential_average(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
     let alpha = case.field("alpha", "a number from 0 to 1")?;
     let weight = alpha.as_number()?;
     if !(0.0..=1.0).contains(&weight) {
@@ -29,7 +29,7 @@ pub(super) fn exponential_average(case: &Given) -> Result<Answer, Problem> {
 
 /// `rows`, of each of which only the round trip time R counts → `columns`, `rows`: the estimates of RFC 6298, before the
 /// timeout is rounded up to a second. R is the first of a row unless `columns` says otherwise.
-pub(super) fn rfc6298(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
     let place = column(case, "R")?.unwrap_or(0);
     let (mut rows, mut before) = (Vec::new(), None);
     for row in bounded(case, "rows")? {
@@ -58,7 +58,7 @@ pub(super) fn rfc6298(case: &Given) -> Result<Answer, Problem> {
 
 /// `columns` with x and y, `data` → `intercept`, `slope`, `residual_sd`, `r_squared`: ordinary least squares, in as many
 /// digits as a double has. Without `columns` x comes first.
-pub(super) fn linear_regression(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     let known = case.optional("columns")?.is_some();
     let (x_at, y_at) = match (column(case, "x")?, column(case, "y")?) {
         (Some(x), Some(y)) => (x, y),
@@ -98,7 +98,7 @@ pub(super) fn linear_regression(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// `rewards_of_kth_pull`, a list for each arm → `picks_N` for the N rewards that each has, and `pulls` of each.
-pub(super) fn ucb1(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
     let given = case.list("rewards_of_kth_pull")?;
     if given.is_empty() || given.len() > 1_000 {
         let message = format!("expected the rewards of 1 to 1000 arms, not of {}", given.len());
@@ -106,7 +106,7 @@ pub(super) fn ucb1(case: &Given) -> Result<Answer, Problem> {
     }
     let mut rewards = Vec::new();
     for arm in &given {
-        let row = arm.items()?.iter().map(Given::as_number).collect::<Result<Vec<_>, _>>()?;
+        let row = arm.items()?.iter().map(JsonInput::as_number).collect::<Result<Vec<_>, _>>()?;
         if row.is_empty() || row.len() > 10_000 {
             return Err(arm.problem(format!("expected 1 to 10000 rewards, not {}", row.len())));
         }
@@ -126,7 +126,7 @@ pub(super) fn ucb1(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// `method`, `data`, `values` of which the percents count → `values`: each percent and its percentile.
-pub(super) fn percentiles(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
     let method = case.field("method", "a text")?;
     let words = method.as_text()?.to_lowercase();
     let nearest = words.contains("nearest");
@@ -164,7 +164,7 @@ pub(super) fn percentiles(case: &Given) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("values", Answer::List(values))]))
 }
 
-fn bounded<'a>(case: &Given<'a>, key: &str) -> Result<Vec<Given<'a>>, Problem> {
+fn bounded<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<JsonInput<'a>>, Problem> {
     let items = case.list(key)?;
     match items.len() > NUMBERS_MAX {
         true => Err(case.problem_at(key, format!("expected at most {NUMBERS_MAX} entries, not {}", items.len()))),
@@ -172,13 +172,13 @@ fn bounded<'a>(case: &Given<'a>, key: &str) -> Result<Vec<Given<'a>>, Problem> {
     }
 }
 
-fn numbers(case: &Given, key: &str) -> Result<Vec<f64>, Problem> {
-    bounded(case, key)?.iter().map(Given::as_number).collect()
+fn numbers(case: &JsonInput, key: &str) -> Result<Vec<f64>, Problem> {
+    bounded(case, key)?.iter().map(JsonInput::as_number).collect()
 }
 
 /// Where the column of this name stands, if the case names its columns.
-fn column(case: &Given, name: &str) -> Result<Option<usize>, Problem> {
+fn column(case: &JsonInput, name: &str) -> Result<Option<usize>, Problem> {
     let Some(columns) = case.optional("columns")? else { return Ok(None) };
-    let names = columns.items()?.iter().map(Given::as_text).collect::<Result<Vec<_>, _>>()?;
+    let names = columns.items()?.iter().map(JsonInput::as_text).collect::<Result<Vec<_>, _>>()?;
     Ok(names.iter().position(|known| *known == name))
 }

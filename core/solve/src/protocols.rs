@@ -9,7 +9,7 @@ pub(super) mod script;
 pub(super) mod vr;
 pub(super) mod zab;
 
-use super::{Answer, Given, Problem};
+use super::{Answer, JsonInput, Problem};
 use serde_json::{Value, json};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
@@ -26,7 +26,7 @@ const NOOP: &str = "no-op";
 
 type Read<T> = Result<T, Problem>;
 
-impl Given<'_> {
+impl JsonInput<'_> {
     fn as_count(&self) -> Read<u64> {
         Ok(self.as_whole(0, NUMBER_MAX)? as u64)
     }
@@ -80,8 +80,8 @@ impl Given<'_> {
 struct Servers(Vec<u64>);
 
 impl Servers {
-    fn of(numbers: &[Given], place: &Given) -> Read<Self> {
-        let mut numbers = numbers.iter().map(Given::as_count).collect::<Read<Vec<_>>>()?;
+    fn of(numbers: &[JsonInput], place: &JsonInput) -> Read<Self> {
+        let mut numbers = numbers.iter().map(JsonInput::as_count).collect::<Read<Vec<_>>>()?;
         numbers.sort_unstable();
         numbers.dedup();
         match (1..REPLICAS_MAX).contains(&numbers.len()) {
@@ -90,7 +90,7 @@ impl Servers {
         }
     }
 
-    fn voters(case: &Given) -> Read<Self> {
+    fn voters(case: &JsonInput) -> Read<Self> {
         Self::of(&case.list("voters")?, &case.field("voters", "a list")?)
     }
 
@@ -102,28 +102,28 @@ impl Servers {
         self.0.iter().position(|known| *known == number).map(|place| ReplicaId(place as u8))
     }
 
-    fn id(&self, number: &Given) -> Read<ReplicaId> {
+    fn id(&self, number: &JsonInput) -> Read<ReplicaId> {
         self.find(number.as_count()?).ok_or_else(|| number.not("one of the servers"))
     }
 
-    fn at(&self, given: &Given, key: &str) -> Read<ReplicaId> {
+    fn at(&self, given: &JsonInput, key: &str) -> Read<ReplicaId> {
         self.id(&given.field(key, "a server")?)
     }
 
-    fn set(&self, given: &Given, key: &str) -> Read<ReplicaSet> {
-        given.or(key, Vec::new(), Given::items)?.iter().map(|number| self.id(number)).collect()
+    fn set(&self, given: &JsonInput, key: &str) -> Read<ReplicaSet> {
+        given.or(key, Vec::new(), JsonInput::items)?.iter().map(|number| self.id(number)).collect()
     }
 
     fn number(&self, id: ReplicaId) -> u64 {
         self.0[id.index()]
     }
 
-    fn as_ballot(&self, ballot: &Given) -> Read<Ballot> {
+    fn as_ballot(&self, ballot: &JsonInput) -> Read<Ballot> {
         let [round, server] = ballot.as_pair("a round and a server")?;
         Ok(Ballot::new(round.as_whole(1, NUMBER_MAX)? as u64, self.id(&server)?))
     }
 
-    fn ballot(&self, given: &Given, key: &str) -> Read<Ballot> {
+    fn ballot(&self, given: &JsonInput, key: &str) -> Read<Ballot> {
         self.as_ballot(&given.field(key, "a ballot")?)
     }
 

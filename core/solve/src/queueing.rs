@@ -9,7 +9,7 @@ mod simulate;
 
 use super::Problem;
 use super::answer::Answer;
-use super::given::{Given, short};
+use super::json_input::{JsonInput, short};
 use service::Service;
 
 /// The most servers of one station.
@@ -48,7 +48,7 @@ struct Class {
 }
 
 /// `model`, `params` → `expect`, the figures of that model.
-pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let station = read_station(case)?;
     let load = station.load();
     if !matches!(station, Station::Bounded { .. } | Station::Unlimited { .. }) && load >= 1.0 {
@@ -62,7 +62,7 @@ pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("expect", figures?)]))
 }
 
-fn read_station(case: &Given) -> Result<Station, Problem> {
+fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     let model = case.text("model")?;
     let params = case.field("params", "an object")?;
     let text = model.to_lowercase();
@@ -111,7 +111,7 @@ const MODELS: &str = "M/M/1 FCFS, M/M/c FCFS, M/M/1/K, M/M/inf, M/G/1 FCFS, M/G/
     M/G/1 non-preemptive SJF, M/M/1 priority non-preemptive, M/M/1 priority preemptive-resume";
 
 /// `arrival_rates` and `mean_service`, exponential, or `services` for others; the first class goes first.
-fn read_classes(params: &Given) -> Result<Vec<Class>, Problem> {
+fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
     let rates = params.list("arrival_rates")?;
     if rates.is_empty() || rates.len() > CLASSES_MAX {
         let message = format!("expected 1 to {CLASSES_MAX} classes, not {}", rates.len());
@@ -125,7 +125,7 @@ fn read_classes(params: &Given) -> Result<Vec<Class>, Problem> {
         let message = format!("expected one for each of {} classes, not {}", rates.len(), services.len());
         return Err(params.problem_at(key, message));
     }
-    let class = |(rate, service): (&Given, &Given)| {
+    let class = |(rate, service): (&JsonInput, &JsonInput)| {
         let service = match key {
             "services" => Service::read(service)?,
             _ => Service::Exponential { mean: service.as_positive()? },

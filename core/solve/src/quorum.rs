@@ -2,13 +2,13 @@
 
 use super::Problem;
 use super::answer::Answer;
-use super::given::Given;
+use super::json_input::JsonInput;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::quorum::{self, VoteResult};
 use switchyard_consensus::{Index, Membership, REPLICAS_MAX, ReplicaSet};
 
 /// `cfg`, `cfgj` (when joint), `acks` → `want`: the highest index that a quorum has; `inf` when there are no voters.
-pub(super) fn commit(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
     let mut acks = [Index::ZERO; REPLICAS_MAX];
     for (name, ack) in case.field("acks", "an object of indexes")?.fields()? {
@@ -23,7 +23,7 @@ pub(super) fn commit(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// `cfg`, `cfgj` (when joint), `votes` (`y` or `n`) → `want`: won, lost or pending.
-pub(super) fn vote(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
     let (mut granted, mut refused) = (ReplicaSet::EMPTY, ReplicaSet::EMPTY);
     for (name, vote) in case.field("votes", "an object of votes")?.fields()? {
@@ -45,14 +45,14 @@ pub(super) fn vote(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// The configuration, and the names of its members: the ids of a case may be any numbers.
-fn membership(case: &Given) -> Result<(Membership, Vec<String>), Problem> {
+fn membership(case: &JsonInput) -> Result<(Membership, Vec<String>), Problem> {
     let mut names = Vec::new();
     let voters = voters(&case.field("cfg", "a list")?, &mut names)?;
     let outgoing = case.optional("cfgj")?.map(|cfgj| self::voters(&cfgj, &mut names)).transpose()?.unwrap_or_default();
     Ok((Membership { voters, outgoing, learners: ReplicaSet::EMPTY }, names))
 }
 
-fn voters(cfg: &Given, names: &mut Vec<String>) -> Result<ReplicaSet, Problem> {
+fn voters(cfg: &JsonInput, names: &mut Vec<String>) -> Result<ReplicaSet, Problem> {
     let mut voters = ReplicaSet::EMPTY;
     for item in cfg.items()? {
         let name = item.as_whole(0, i64::MAX)?.to_string();

@@ -7,7 +7,7 @@ mod shown;
 
 use super::Problem;
 use super::answer::Answer;
-use super::given::Given;
+use super::json_input::JsonInput;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use switchyard_base::ids::ReplicaId;
@@ -26,7 +26,7 @@ const NUMBER_MAX: i64 = 1_000_000_000_000;
 
 /// `self`, `voters`, `learners`, `options`, `given`, `when` → the server afterwards, its reply, what it sent with the
 /// last event, and the reads that it answered.
-pub(super) fn vector(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn vector(case: &JsonInput) -> Result<Answer, Problem> {
     let mut bench = Bench::new(case)?;
     for event in case.list("when")? {
         bench.on_event(&event)?;
@@ -53,7 +53,7 @@ struct Bench {
 }
 
 impl Bench {
-    fn new(case: &Given) -> Result<Self, Problem> {
+    fn new(case: &JsonInput) -> Result<Self, Problem> {
         let given = case.field("given", "the server's state")?;
         let learners = case.optional("learners")?.map(|list| replicas(&list)).transpose()?.unwrap_or_default();
         let voters = replicas(&case.field("voters", "a list")?)?;
@@ -132,24 +132,24 @@ impl Bench {
     }
 }
 
-fn replica(given: &Given) -> Result<ReplicaId, Problem> {
+fn replica(given: &JsonInput) -> Result<ReplicaId, Problem> {
     Ok(ReplicaId(given.as_whole(0, REPLICAS_MAX as i64 - 1)? as u8))
 }
 
-fn replicas(given: &Given) -> Result<ReplicaSet, Problem> {
+fn replicas(given: &JsonInput) -> Result<ReplicaSet, Problem> {
     given.items()?.iter().map(replica).collect()
 }
 
-fn index(given: &Given) -> Result<Index, Problem> {
+fn index(given: &JsonInput) -> Result<Index, Problem> {
     Ok(Index(given.as_whole(0, NUMBER_MAX)? as u64))
 }
 
-fn term(given: &Given) -> Result<Term, Problem> {
+fn term(given: &JsonInput) -> Result<Term, Problem> {
     Ok(Term(given.as_whole(0, NUMBER_MAX)? as u64))
 }
 
 /// Entries that say nothing, of these terms.
-fn entries(given: &Given) -> Result<Entries<()>, Problem> {
+fn entries(given: &JsonInput) -> Result<Entries<()>, Problem> {
     let entry = |given| {
         let payload = Payload::Command { stamp: Stamp::default(), command: () };
         Ok(Entry { term: term(&given)?, payload })
@@ -158,7 +158,7 @@ fn entries(given: &Given) -> Result<Entries<()>, Problem> {
 }
 
 /// The paper's Raft with what `options` adds.
-fn params(case: &Given) -> Result<Params, Problem> {
+fn params(case: &JsonInput) -> Result<Params, Problem> {
     let options = case.optional("options")?;
     let flag = |key: &str| -> Result<bool, Problem> {
         let flag = options.as_ref().map(|options| options.optional(key)).transpose()?.flatten();
@@ -175,7 +175,7 @@ fn params(case: &Given) -> Result<Params, Problem> {
     })
 }
 
-fn storage(given: &Given, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
+fn storage(given: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
     let mut storage = Storage {
         current_term: term(&given.field("term", "the current term")?)?,
         voted_for: given.optional("votedFor")?.map(|voted_for| replica(&voted_for)).transpose()?,
@@ -196,10 +196,10 @@ fn storage(given: &Given, membership: Membership) -> Result<(Storage<(), ()>, In
     Ok((storage, base))
 }
 
-fn role(given: &Given) -> Result<SettingRole, Problem> {
+fn role(given: &JsonInput) -> Result<SettingRole, Problem> {
     let marks = |key: &str| -> Result<Vec<(ReplicaId, Index)>, Problem> {
         let Some(marks) = given.optional(key)? else { return Ok(Vec::new()) };
-        let mark = |(name, mark): (String, Given)| {
+        let mark = |(name, mark): (String, JsonInput)| {
             let id = name.parse().ok().filter(|id| usize::from(*id) < REPLICAS_MAX);
             let id = id.ok_or_else(|| marks.problem(format!("{name:?} is not a server")))?;
             Ok((ReplicaId(id), index(&mark)?))
@@ -220,7 +220,7 @@ fn role(given: &Given) -> Result<SettingRole, Problem> {
 
 /// `leaderTerm`, `leaderLog`, `followerLog` → both logs after the leader was elected in its term by a third server, and
 /// one new entry was replicated.
-pub(super) fn pair(case: &Given) -> Result<Answer, Problem> {
+pub(super) fn pair(case: &JsonInput) -> Result<Answer, Problem> {
     let leader_term = term(&case.field("leaderTerm", "a term")?)?;
     let leader_log = entries(&case.field("leaderLog", "a list")?)?;
     let follower_log = entries(&case.field("followerLog", "a list")?)?;

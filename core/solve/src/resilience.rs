@@ -11,7 +11,7 @@ pub(super) mod formula;
 pub(super) mod scale;
 pub(super) mod batch;
 
-use super::{Answer, Given, Problem};
+use super::{Answer, JsonInput, Problem};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::{Family, ParamKind, Policy, Value};
 
@@ -21,7 +21,7 @@ type Solved = Result<Answer, Problem>;
 const MOST: u32 = 1_000_000;
 
 /// The policy `key` with parameters from fields. `names` has `field:parameter` for each, with `!` before one that must be there.
-fn policy<F: Family>(key: &str, given: Option<&Given>, names: &str) -> Result<Policy<F>, Problem> {
+fn policy<F: Family>(key: &str, given: Option<&JsonInput>, names: &str) -> Result<Policy<F>, Problem> {
     let mut policy = Policy::<F>::new(key).expect("exercises name policies of the table");
     let Some(given) = given else { return Ok(policy) };
     for (name, key) in names.split_whitespace().filter_map(|pair| pair.split_once(':')) {
@@ -40,7 +40,7 @@ fn policy<F: Family>(key: &str, given: Option<&Given>, names: &str) -> Result<Po
     Ok(policy)
 }
 
-impl Given<'_> {
+impl JsonInput<'_> {
     fn as_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
         Some(self.as_number()?)
             .filter(|it| (min..=max).contains(it))

@@ -4,7 +4,7 @@
 //! taken as a whole and not examined.
 
 use super::answer::Answer;
-use super::given::Given;
+use super::json_input::JsonInput;
 use serde_json::Value;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -34,7 +34,7 @@ impl Reads {
 
 /// What a solved case says and its solver did not read.
 #[derive(Default)]
-pub(super) struct Unread {
+pub(super) struct UnusedFields {
     /// Fields of the case itself. Callers may keep their own data there, so these do not change the answer.
     pub outer: Vec<Note>,
     /// Fields inside those that are read, such as `params.quantum`.
@@ -43,9 +43,9 @@ pub(super) struct Unread {
     keys: BTreeSet<String>,
 }
 
-impl Unread {
+impl UnusedFields {
     /// A case may hold its expected answer under the keys of `answer`.
-    pub fn of(case: &Given, answer: &Answer) -> Self {
+    pub fn of(case: &JsonInput, answer: &Answer) -> Self {
         let mut unread = Self::default();
         for (key, value, is_read) in fields(case.reads(), case.value()) {
             let path = format!("{}.{}", case.path(), short(key));

@@ -11,7 +11,7 @@ use std::io::{self, Read};
 use std::path::Path;
 use std::process::ExitCode;
 use switchyard::cluster::{
-    self, Change, DUMP_LIMIT, File, LINK_PREFIX, Names, Phrase, Sentence, Snapshot, WhatIf, Why,
+    self, Change, DUMP_LIMIT, Explanation, File, LINK_PREFIX, Names, Phrase, Sentence, Snapshot, WhatIf,
 };
 
 const HELP: &str = "\
@@ -133,7 +133,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(NO) })
 }
 
-fn runs(why: &Why) -> bool {
+fn runs(why: &Explanation) -> bool {
     why.schedulable && !why.cause.is_unchecked()
 }
 

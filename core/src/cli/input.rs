@@ -161,7 +161,7 @@ impl Overrides {
 }
 
 /// A scenario to run, and what its source says of the run.
-pub struct Found {
+pub struct LoadedScenario {
     pub scenario: Scenario,
     /// What of the file is not in the scenario.
     pub notes: Vec<String>,
@@ -179,7 +179,7 @@ pub struct Shared {
     pub link: Link,
 }
 
-impl Found {
+impl LoadedScenario {
     fn of(scenario: Scenario) -> Self {
         Self { scenario, notes: Vec::new(), shared: None, lanes: Vec::new() }
     }
@@ -196,7 +196,7 @@ impl Found {
 
 /// The scenario of a link, of standard input (`-`), of a file with a link or of any known format, of a folder, or of those
 /// built in.
-fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     if link::is_link(source) || source.starts_with('#') {
         return shared(source, sets);
     }
@@ -204,7 +204,7 @@ fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     // Keys such as `playground` are common names of folders, which are still reached as `./playground`.
     if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists() || several::is_folder(source)) {
         let scenario = Scenario::parse_with(text, sets).with_context(|| source.to_owned())?;
-        return Ok(Found::of(scenario));
+        return Ok(LoadedScenario::of(scenario));
     }
     if source != "-" && !Path::new(source).exists() {
         let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
@@ -217,18 +217,18 @@ fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     file(source, sets)
 }
 
-fn file(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+fn file(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let incoming = open(source)?;
     // The notes of a stored scenario may quote the header of a table, so its content must not decide on its format.
     let is_written = incoming.is_written_scenario();
     let called = if is_written && source == "-" { ".yaml" } else { source };
     let bytes = match incoming.log(None, called) {
-        Some(format) => return Found::imported(log(format, source, incoming)?, sets),
+        Some(format) => return LoadedScenario::imported(log(format, source, incoming)?, sets),
         None if is_written => bounds::scenario(incoming).with_context(|| name(source))?,
         None => whole(source, incoming)?,
     };
     if bytes.len() > TEXT_LIMIT {
-        return Ok(Found::parsed(import::open_long_scenario(&bytes, sets).with_context(|| name(source))?));
+        return Ok(LoadedScenario::parsed(import::open_long_scenario(&bytes, sets).with_context(|| name(source))?));
     }
     let text = import::text(&bytes).with_context(|| name(source))?;
     if link::is_link(text.trim()) {
@@ -238,16 +238,16 @@ fn file(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     if import::format_of(called, &text) == Some(Format::Scenario) {
         // Read with the overrides, so that errors in it keep their lines.
         let scenario = Scenario::parse_with(&text, sets).with_context(|| name(source))?;
-        return Ok(Found::parsed(scenario));
+        return Ok(LoadedScenario::parsed(scenario));
     }
     let imported =
         import::open_beside(None, source, &bytes, &|path| beside(source, path)).with_context(|| name(source))?;
-    Found::imported(imported, sets)
+    LoadedScenario::imported(imported, sets)
 }
 
-fn folder(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+fn folder(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let Some(file) = several::main_file(source)? else {
-        return Found::imported(several::import(&[source.to_owned()])?, sets);
+        return LoadedScenario::imported(several::import(&[source.to_owned()])?, sets);
     };
     let mut found = scenario(&file, sets)?;
     found.notes.insert(0, format!("running {file} from the folder"));
@@ -255,7 +255,7 @@ fn folder(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
 }
 
 /// The run of a link, its inputs written into the script.
-fn shared(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+fn shared(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let link = link::decode(source)?;
     let shared =
         link.fingerprint.filter(|_| sets.is_empty()).map(|hash| Shared { at: link.at, hash, link: link.clone() });
@@ -268,7 +268,7 @@ fn shared(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
             vec![format!("the link was made by version {}, this is {mine}", switchyard::hint::short(&link.engine))]
         }
     };
-    Ok(Found {
+    Ok(LoadedScenario {
         scenario: with_sets(scenario, sets)?,
         notes,
         shared,

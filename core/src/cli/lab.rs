@@ -18,7 +18,7 @@ use serde::Serialize;
 use std::borrow::Cow;
 use std::num::NonZero;
 use std::path::Path;
-use switchyard::lab::{Subject, builtins};
+use switchyard::lab::{LabInput, builtins};
 use switchyard::{builtin, hint, import, link};
 
 /// What a command is about.
@@ -31,7 +31,7 @@ struct Source {
 }
 
 impl Source {
-    fn open(&self) -> Result<Subject> {
+    fn open(&self) -> Result<LabInput> {
         let subject = open(&self.subject, &self.overrides.pairs())?;
         subject.notes().iter().for_each(output::note);
         Ok(subject)
@@ -52,20 +52,20 @@ pub fn long_bytes(source: &str) -> Result<Vec<u8>> {
 }
 
 /// A file goes before a built-in of the same name.
-pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<Subject> {
+pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<LabInput> {
     if is_file(source) {
         let bytes = long_bytes(source)?;
         // The text of an event may have any character. An escape is a terminal's colour, and would pass for part of a value.
         let raw = || str::from_utf8(&bytes).ok().filter(|text| !text.contains(['\0', '\x1b'])).map(Cow::Borrowed);
         let text = import::decoded(&bytes).or_else(|error| raw().ok_or(error)).with_context(|| input::name(source))?;
-        return Subject::open_with(&text, sets).map_err(Error::msg).with_context(|| input::name(source));
+        return LabInput::open_with(&text, sets).map_err(Error::msg).with_context(|| input::name(source));
     }
     let names: Vec<_> = builtins().map(|it| it.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
-    if !names.contains(&source) && !link::is_link(source) && !Subject::is_experiment(source) {
+    if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {
         let hint = hint::hint(source, &names);
         bail!("there is no file {source:?}, and no built-in of that name{hint}: see switchyard list experiment");
     }
-    Subject::open_with(source, sets).map_err(Error::msg)
+    LabInput::open_with(source, sets).map_err(Error::msg)
 }
 
 /// True for what `run` leaves to the laboratory.
@@ -73,14 +73,14 @@ pub fn is_experiment(source: &str) -> bool {
     /// Longer files are logs.
     const LONGEST: u64 = 1_000_000;
     if !is_file(source) {
-        return Subject::is_experiment(source);
+        return LabInput::is_experiment(source);
     }
     let is_short = match source {
         "-" => input::is_stdin_within(LONGEST),
         _ => std::fs::metadata(source).is_ok_and(|file| file.is_file() && file.len() <= LONGEST),
     };
     let bytes = is_short.then(|| input::bytes(source).ok()).flatten().unwrap_or_default();
-    import::text(&bytes).is_ok_and(|text| Subject::is_experiment(&text))
+    import::text(&bytes).is_ok_and(|text| LabInput::is_experiment(&text))
 }
 
 fn threads(asked: Option<NonZero<usize>>) -> usize {
@@ -104,7 +104,7 @@ fn save(file: Option<&Path>, text: &str) -> Result<()> {
 }
 
 /// The condition that was given, or the subject's first one. That depends on the subject, so a note names it.
-fn condition(given: Option<&str>, subject: &Subject) -> String {
+fn condition(given: Option<&str>, subject: &LabInput) -> String {
     if let Some(given) = given {
         return given.to_owned();
     }

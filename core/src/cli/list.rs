@@ -25,7 +25,7 @@ use switchyard::retry::Retry;
 use switchyard::standby::Standby;
 
 #[derive(Clone, Copy, ValueEnum)]
-pub enum What {
+pub enum Listing {
     /// Queue disciplines
     Queue,
     /// Load balancers
@@ -68,24 +68,24 @@ struct Item {
     json: Value,
 }
 
-pub fn list(what: What, as_json: bool) -> Result<ExitCode> {
+pub fn list(what: Listing, as_json: bool) -> Result<ExitCode> {
     let items = match what {
-        What::Queue => policies::<Queue>(),
-        What::Balance => policies::<Balance>(),
-        What::Place => policies::<Place>(),
-        What::Predict => policies::<Predict>(),
-        What::Consensus => policies::<Consensus>(),
-        What::Retry => policies::<Retry>(),
-        What::Guard => policies::<Guard>(),
-        What::Admit => policies::<Admit>(),
-        What::Detect => policies::<Detection>(),
-        What::Heal => policies::<Heal>(),
-        What::Standby => policies::<Standby>(),
-        What::Scenario => scenarios(),
-        What::Experiment => lab::builtins().map(|it| plain(it.name, &it.title().en)).collect(),
-        What::Format => formats(),
-        What::Metric => METRICS.iter().map(metric).collect(),
-        What::Figure => METRICS.iter().filter(|it| !it.key.contains(char::is_uppercase)).map(metric).collect(),
+        Listing::Queue => policies::<Queue>(),
+        Listing::Balance => policies::<Balance>(),
+        Listing::Place => policies::<Place>(),
+        Listing::Predict => policies::<Predict>(),
+        Listing::Consensus => policies::<Consensus>(),
+        Listing::Retry => policies::<Retry>(),
+        Listing::Guard => policies::<Guard>(),
+        Listing::Admit => policies::<Admit>(),
+        Listing::Detect => policies::<Detection>(),
+        Listing::Heal => policies::<Heal>(),
+        Listing::Standby => policies::<Standby>(),
+        Listing::Scenario => scenarios(),
+        Listing::Experiment => lab::builtins().map(|it| plain(it.name, &it.title().en)).collect(),
+        Listing::Format => formats(),
+        Listing::Metric => METRICS.iter().map(metric).collect(),
+        Listing::Figure => METRICS.iter().filter(|it| !it.key.contains(char::is_uppercase)).map(metric).collect(),
     };
     let mut out = output::open(None)?;
     if as_json {
@@ -141,7 +141,7 @@ fn param(param: &Param) -> Value {
 fn scenarios() -> Vec<Item> {
     let item = |(key, _): &(&'static str, &str)| {
         let scenario = builtin::scenario(key).unwrap_or_default();
-        let subject = switchyard::subject::Subject::of(&scenario).key();
+        let subject = switchyard::subject::PictureKind::of(&scenario).key();
         Item {
             below: vec![scenario.summary.clone()],
             json: json!({"key": key, "title": scenario.title, "summary": scenario.summary, "subject": subject}),

@@ -187,7 +187,7 @@ fn end(message: fmt::Arguments) {
         return;
     }
     let progress_bar_erased = if io::stderr().is_terminal() { "\r\x1b[2K" } else { "" };
-    output::say(format_args!("{progress_bar_erased}error: {message}"));
+    output::eprint_line(format_args!("{progress_bar_erased}error: {message}"));
     output::remove_unfinished();
     std::process::exit(1);
 }

@@ -15,7 +15,7 @@ pub struct LaneNote {
 
 /// A result with its notes, as one JSON object.
 #[derive(Serialize)]
-pub struct Noted<'a, T> {
+pub struct WithNotes<'a, T> {
     #[serde(flatten)]
     pub result: T,
     pub notes: &'a [LaneNote],

@@ -36,13 +36,13 @@ pub fn is_pipe_closed() -> bool {
 }
 
 /// Writes a line to standard error. A failure is ignored, since it could only be told there.
-pub fn say(line: impl Display) {
+pub fn eprint_line(line: impl Display) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
 /// Writes a note about an input to standard error.
 pub fn note(sentence: impl Display) {
-    say(format_args!("note: {sentence}"));
+    eprint_line(format_args!("note: {sentence}"));
 }
 
 /// A file whose errors name it.

@@ -4,7 +4,7 @@ mod drive;
 
 use super::input::{self, Overrides};
 use super::made_by::MadeBy;
-use super::store::Keeper;
+use super::store::StoreWriter;
 use super::watch::otlp::Traces;
 use super::watch::{self, Watch};
 use super::{lab, notes, output, progress, scripts};
@@ -208,7 +208,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
         let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = keeper.finish(&run.world, run.fingerprint, &end)?;
-        output::say(format_args!("stored as run {number} of {}", file.display()));
+        output::eprint_line(format_args!("stored as run {number} of {}", file.display()));
     }
     match options.format {
         Format::Text => out.write_all(text().as_bytes())?,
@@ -229,10 +229,14 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     if let Some(sentence) = &run.stop {
         let (now, next) = (run.world.now(), run.world.next_seq().0);
         if !run.stopped {
-            output::say(format_args!("condition never met: {}, until {now}", sentence.text()));
+            output::eprint_line(format_args!("condition never met: {}, until {now}", sentence.text()));
             return Ok(ExitCode::FAILURE);
         }
-        output::say(format_args!("stopped at {now}, after event #{}: {}", next.saturating_sub(1), sentence.text()));
+        output::eprint_line(format_args!(
+            "stopped at {now}, after event #{}: {}",
+            next.saturating_sub(1),
+            sentence.text()
+        ));
         // Claims are about the end of a run.
         return Ok(ExitCode::SUCCESS);
     }
@@ -244,13 +248,13 @@ impl Options {
         self.store.is_none() && self.watching.metrics.is_none() && self.stop_when.is_none()
     }
 
-    fn keeper(&self, source: &str, scenario: &Scenario) -> Result<Option<Keeper>> {
+    fn keeper(&self, source: &str, scenario: &Scenario) -> Result<Option<StoreWriter>> {
         let Some(file) = &self.store else { return Ok(None) };
         ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could save");
         let is_same = |other: &PathBuf| output::is_same(other, file);
         ensure!(!self.output.as_ref().is_some_and(is_same), "--output would replace the database of --store");
         let overrides = &self.overrides.pairs();
-        Keeper::begin(file, &Origin { source, overrides, scenario, all_events: self.all_events }).map(Some)
+        StoreWriter::begin(file, &Origin { source, overrides, scenario, all_events: self.all_events }).map(Some)
     }
 }
 
@@ -274,12 +278,14 @@ fn verdict(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
     let is_broken = (report.broken.is_some() || is_stalled) && !is_expected;
     if options.format != Format::Text || options.output.is_some() {
         for claim in report.claims.iter().filter(|claim| !claim.is_met()) {
-            output::say(format_args!("unmet: {claim}"));
+            output::eprint_line(format_args!("unmet: {claim}"));
         }
         match report.broken {
             _ if !is_broken => {}
-            Some(violation) => output::say(format_args!("safety violated: {}", invariant_name(violation.invariant))),
-            None => output::say("liveness violated: no progress"),
+            Some(violation) => {
+                output::eprint_line(format_args!("safety violated: {}", invariant_name(violation.invariant)))
+            }
+            None => output::eprint_line("liveness violated: no progress"),
         }
     }
     match (report.is_met(), is_broken) {

@@ -92,7 +92,7 @@ pub fn replaced<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'a Sc
 pub fn show_output(world: &World, lane: Option<&str>) {
     let lane = lane.map(|name| format!("{name}, ")).unwrap_or_default();
     for Printed { role, text, at, .. } in world.script_output() {
-        output::say(output::harmless(&format!("[{lane}{} at {at}] {text}", role.key())).replace('\n', "\\n"));
+        output::eprint_line(output::harmless(&format!("[{lane}{} at {at}] {text}", role.key())).replace('\n', "\\n"));
     }
     if world.is_script_output_cut() {
         output::note(format_args!("only the first {} lines of print and debug are shown", world.script_output().len()));

@@ -3,11 +3,11 @@
 //! It is written through a write-ahead log, in transactions: readers do not wait, and a kill loses the last batch at most.
 
 mod insert;
-mod keeper;
+mod writer;
 pub mod rows;
 pub mod show;
 
-pub use keeper::Keeper;
+pub use writer::StoreWriter;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use rusqlite::{Connection, ErrorCode, OpenFlags, TransactionBehavior};

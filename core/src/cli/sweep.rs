@@ -5,7 +5,7 @@
 
 mod chart;
 mod conclusion;
-pub mod kept;
+pub mod stored;
 mod kubernetes;
 pub mod merge;
 mod plan;
@@ -15,7 +15,7 @@ mod trials;
 mod work;
 
 use super::made_by::MadeBy;
-use super::notes::Noted;
+use super::notes::WithNotes;
 use super::scripts::ScriptFile;
 use super::{memory, output, store};
 use anyhow::{Context as _, Result, ensure};
@@ -135,13 +135,13 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     let named = || file.display().to_string();
     let mut db = store::create(&file)?;
-    kept::note_other_versions(&db, &sweep.design, &sweep.scenario).with_context(named)?;
+    stored::note_other_versions(&db, &sweep.design, &sweep.scenario).with_context(named)?;
     if options.on == Some(Cluster::Slurm) && !slurm::is_done(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);
     }
     let mut trials = Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(named)?;
     let ran = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(named)?;
-    output::say(format_args!("ran {ran} trials, stored in {}", file.display()));
+    output::eprint_line(format_args!("ran {ran} trials, stored in {}", file.display()));
     if options.part.is_some() {
         // Claims are judged with the whole: to a cluster, a part that fails is one to be done again.
         return Ok(ExitCode::SUCCESS);
@@ -158,7 +158,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let text = match options.format {
         Format::Text => output::harmless(&report::text(&conclusion)),
         Format::Csv => signed(report::csv(&conclusion)?)?,
-        Format::Json => output::json(&Noted { result: &conclusion, notes: &sweep.notes })? + "\n",
+        Format::Json => output::json(&WithNotes { result: &conclusion, notes: &sweep.notes })? + "\n",
         Format::TrialsCsv => signed(report::trials_csv(&conclusion, &trials)?)?,
     };
     output::write(options.output.as_deref(), &text)?;
@@ -168,7 +168,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     match conclusion.first_unmet.filter(|_| !options.no_claims) {
         Some(first) => {
             let (count, first) = (conclusion.unmet, output::harmless(&first));
-            output::say(format_args!(
+            output::eprint_line(format_args!(
                 "expectations unmet in {count} trials, first in {first}\nuse --no-expect to ignore them"
             ));
             Ok(ExitCode::FAILURE)

@@ -18,7 +18,7 @@ pub use options::Options;
 use super::wall::Stopwatch;
 use super::{input, output};
 use anyhow::{Context as _, Error, Result};
-use bench::{Bench, Clock, Played};
+use bench::{Bench, Clock, ProcessRun};
 use preload::Preloads;
 use program::Program;
 use std::process::ExitCode;
@@ -40,7 +40,7 @@ pub fn test(options: &Options) -> ExitCode {
         Err(error) => Err((USAGE, error)),
     };
     ExitCode::from(code.unwrap_or_else(|(code, error)| {
-        output::say(output::harmless(&format!("error: {error:#}")));
+        output::eprint_line(output::harmless(&format!("error: {error:#}")));
         code
     }))
 }
@@ -125,19 +125,19 @@ impl Session<'_> {
         self.conclude(&played, &began, folder)
     }
 
-    fn play(&mut self, run: (&Test, &Script), folder: &Folder, twice: bool) -> Result<Played> {
+    fn play(&mut self, run: (&Test, &Script), folder: &Folder, twice: bool) -> Result<ProcessRun> {
         self.bench.play(run, Some(&folder.logs()), twice, &mut |why| {
             let note = output::harmless(&format!("note: falling back to real time, because {why}"));
-            output::say(&note);
+            output::eprint_line(&note);
             self.console += &(note + "\n");
         })
     }
 
     /// Tells the verdict, keeps the files, and returns the exit code.
-    fn conclude(&mut self, played: &Played, began: &Stopwatch, folder: &Folder) -> Result<u8> {
-        let Played { run, crash, notes, .. } = played;
+    fn conclude(&mut self, played: &ProcessRun, began: &Stopwatch, folder: &Folder) -> Result<u8> {
+        let ProcessRun { run, crash, notes, .. } = played;
         if self.options.log_net_send {
-            run.messages().for_each(|line| output::say(output::harmless(&line)));
+            run.messages().for_each(|line| output::eprint_line(output::harmless(&line)));
         }
         notes.iter().for_each(|note| self.say(&format!("note: {note}")));
         let (clock, path) = (self.clock(played, began), folder.path());
@@ -166,7 +166,7 @@ impl Session<'_> {
         })
     }
 
-    fn clock(&self, played: &Played, began: &Stopwatch) -> String {
+    fn clock(&self, played: &ProcessRun, began: &Stopwatch) -> String {
         let (seed, simulated, real) =
             (played.run.script.seed, played.run.ended.as_secs_f64(), began.elapsed().as_secs_f64());
         let virtual_time = format!("Virtual time, seed {seed}: {simulated:.1} s, after {real:.1} s of real time.");
@@ -187,7 +187,7 @@ impl Session<'_> {
 
     fn say(&mut self, lines: &str) {
         let text = output::harmless(lines);
-        output::say(&text);
+        output::eprint_line(&text);
         self.console += &(text + "\n");
     }
 }

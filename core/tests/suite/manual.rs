@@ -13,7 +13,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use switchyard::lab::Subject;
+use switchyard::lab::LabInput;
 use switchyard::scenario::Scenario;
 
 fn repository() -> &'static Path {
@@ -55,7 +55,7 @@ fn faults(chapter: &Path) -> Vec<String> {
         let fault = match (language, option.split_once('=').unwrap_or((option, ""))) {
             (_, ("file", name)) => fs::write(folder.join(name), format!("{body}\n")).err().map(|it| it.to_string()),
             ("yaml", _) => {
-                Scenario::parse(body).err().filter(|_| Subject::open(body).is_err()).map(|it| it.to_string())
+                Scenario::parse(body).err().filter(|_| LabInput::open(body).is_err()).map(|it| it.to_string())
             }
             ("sh", (option, value)) => {
                 let script = if option == "needs" { parsed_only(body) } else { body.to_owned() };

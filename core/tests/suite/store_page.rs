@@ -8,7 +8,7 @@ use std::fs;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard_database::{Contents, Replay, State, Unread, save};
+use switchyard_database::{Contents, ReadFailure, Replay, State, save};
 
 /// Elections, outages, a task that is placed twice, and a claim that does not hold.
 const EVENTFUL: &str =
@@ -17,12 +17,12 @@ const EVENTFUL: &str =
   workload: [{arrivals: {poisson: {rate: 20}}, service: {exponential: {mean: 90ms}}}],
   script: [{at: 3s, crash: w1}, {at: 5s, restart: w1}], expect: {tally.completed: {min: 1000}}}";
 
-fn read(folder: &Folder, file: &str) -> Result<Contents, Unread> {
+fn read(folder: &Folder, file: &str) -> Result<Contents, ReadFailure> {
     let bytes = |ending: &str| fs::read(folder.0.join(format!("{file}{ending}"))).unwrap_or_default();
     Contents::read(&bytes(""), &bytes("-wal"))
 }
 
-fn version_1(folder: &Folder, file: &str, change: &str) -> Result<Contents, Unread> {
+fn version_1(folder: &Folder, file: &str, change: &str) -> Result<Contents, ReadFailure> {
     folder.db(file).execute_batch(&[include_str!("store_cli/1.sql"), change].concat()).unwrap();
     read(folder, file)
 }
@@ -119,15 +119,15 @@ fn a_sweep_of_version_1_is_read_with_its_winner() {
 fn a_file_that_is_no_database_of_this_version_is_told_apart() {
     let folder = Folder::new("unread");
     for (file, change, expected) in [
-        ("newer.db", "PRAGMA user_version = 2", Unread::Newer(2)),
-        ("foreign.db", "PRAGMA application_id = 0; PRAGMA user_version = 0; DROP TABLE runs", Unread::Foreign),
-        ("design.db", "UPDATE sweeps SET design = '{'", Unread::Damaged),
-        ("tables.db", "DROP TABLE claims", Unread::Damaged),
+        ("newer.db", "PRAGMA user_version = 2", ReadFailure::Newer(2)),
+        ("foreign.db", "PRAGMA application_id = 0; PRAGMA user_version = 0; DROP TABLE runs", ReadFailure::Foreign),
+        ("design.db", "UPDATE sweeps SET design = '{'", ReadFailure::Damaged),
+        ("tables.db", "DROP TABLE claims", ReadFailure::Damaged),
     ] {
         assert_eq!(version_1(&folder, file, change).err(), Some(expected), "{file}");
     }
     folder.db("empty.db").execute_batch("PRAGMA journal_mode = WAL").unwrap();
-    assert_eq!(read(&folder, "empty.db").err(), Some(Unread::Empty));
+    assert_eq!(read(&folder, "empty.db").err(), Some(ReadFailure::Empty));
 }
 
 #[test]

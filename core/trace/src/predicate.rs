@@ -30,21 +30,27 @@
 
 mod aliases;
 mod facts;
-mod happening;
+mod category;
 mod names;
 mod parse;
 mod token;
 
 pub use aliases::{plain_name, released_name};
-pub use facts::{Facts, Gauge, NodeState, TaskState, Who};
-pub use happening::{Happened, Happening};
-pub use names::{Knows, Names};
+pub use category::{EventCategories, EventCategory};
+pub use facts::{Facts, Gauge, NodeGroup, NodeState, TaskState};
+pub use names::{MetricValidator, Names};
 
 use std::fmt;
 
+// The released names.
+pub use self::{
+    EventCategories as Happened, EventCategory as Happening, ExpectationTarget as Subject, MetricValidator as Knows,
+    NodeGroup as Who, ParseError as Mistake,
+};
+
 /// What is wrong with a sentence, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
+pub struct ParseError {
     /// The first character that it is about, counted from 1.
     pub at: usize,
     /// How many characters it is about; 0 at the end of the text.
@@ -53,13 +59,13 @@ pub struct Mistake {
     pub message: String,
 }
 
-impl fmt::Display for Mistake {
+impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "character {}: {}", self.at, self.message)
     }
 }
 
-impl std::error::Error for Mistake {}
+impl std::error::Error for ParseError {}
 
 /// A sentence.
 #[derive(Clone, Debug, PartialEq)]
@@ -74,10 +80,10 @@ pub(crate) enum Test {
     All(Vec<Test>),
     Any(Vec<Test>),
     Not(Box<Test>),
-    Compare(Quantity, How, Quantity),
+    Compare(Quantity, Comparison, Quantity),
     Node(Name, NodeState),
     Task(Name, TaskState),
-    On(Happening),
+    On(EventCategory),
 }
 
 /// A number that a run has at any moment.
@@ -87,14 +93,14 @@ pub(crate) enum Quantity {
     Time,
     Events,
     Queue,
-    Count(Who, Option<NodeState>),
+    Count(NodeGroup, Option<NodeState>),
     Gauge(Gauge, Name),
     Figure(Name),
 }
 
 /// How two numbers are compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum How {
+pub(crate) enum Comparison {
     Less,
     AtMost,
     Equal,
@@ -115,12 +121,12 @@ impl Predicate {
     ///
     /// # Errors
     /// The first thing that is wrong with it, and its place.
-    pub fn parse(text: &str) -> Result<Self, Mistake> {
+    pub fn parse(text: &str) -> Result<Self, ParseError> {
         parse::predicate(text).map(|test| Self { text: text.trim().to_owned(), test })
     }
 
     /// The sentence that something of this kind just happened.
-    pub fn on(happening: Happening) -> Self {
+    pub fn on(happening: EventCategory) -> Self {
         Self { text: format!("on {}", happening.name()), test: Test::On(happening) }
     }
 
@@ -133,13 +139,13 @@ impl Predicate {
     ///
     /// # Errors
     /// The first name that nothing has, and what there is.
-    pub fn check(&self, names: &Names<'_>) -> Result<(), Mistake> {
+    pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         names.check(&self.test)
     }
 
     /// Whether it is true, when `happened` is what happened last. What is not there (a node that never was) is nothing in
     /// particular: no sentence about it is true.
-    pub fn holds(&self, facts: &(impl Facts + ?Sized), happened: Happened) -> bool {
+    pub fn holds(&self, facts: &(impl Facts + ?Sized), happened: EventCategories) -> bool {
         self.test.holds(facts, happened)
     }
 
@@ -149,7 +155,7 @@ impl Predicate {
     }
 
     /// What it waits for, when it is true as soon as one of these happens, and only then.
-    pub fn happening(&self) -> Option<Happening> {
+    pub fn happening(&self) -> Option<EventCategory> {
         match self.test {
             Test::On(happening) => Some(happening),
             _ => None,
@@ -167,7 +173,7 @@ impl Test {
         }
     }
 
-    fn holds(&self, facts: &(impl Facts + ?Sized), happened: Happened) -> bool {
+    fn holds(&self, facts: &(impl Facts + ?Sized), happened: EventCategories) -> bool {
         match self {
             Self::All(tests) => tests.iter().all(|test| test.holds(facts, happened)),
             Self::Any(tests) => tests.iter().any(|test| test.holds(facts, happened)),
@@ -197,7 +203,7 @@ impl Quantity {
     }
 }
 
-impl How {
+impl Comparison {
     fn holds(self, left: f64, right: f64) -> bool {
         match self {
             Self::Less => left < right,
@@ -212,7 +218,7 @@ impl How {
 
 /// What a claim is about: a number, or a sentence, which is 1 when it is true and 0 when it is not.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Subject(Form);
+pub struct ExpectationTarget(Form);
 
 #[derive(Clone, Debug, PartialEq)]
 enum Form {
@@ -220,12 +226,12 @@ enum Form {
     Test(Test),
 }
 
-impl Subject {
+impl ExpectationTarget {
     /// Reads a figure or a sentence.
     ///
     /// # Errors
     /// The first thing that is wrong with it, and its place.
-    pub fn parse(text: &str) -> Result<Self, Mistake> {
+    pub fn parse(text: &str) -> Result<Self, ParseError> {
         match parse::quantity(text) {
             Ok(quantity) => Ok(Self(Form::Quantity(quantity))),
             Err(_) => parse::predicate(text).map(|test| Self(Form::Test(test))),
@@ -236,7 +242,7 @@ impl Subject {
     ///
     /// # Errors
     /// The first name that nothing has, and what there is.
-    pub fn check(&self, names: &Names<'_>) -> Result<(), Mistake> {
+    pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
         match &self.0 {
             Form::Quantity(quantity) => names.check_quantity(quantity),
             Form::Test(test) => names.check(test),
@@ -247,7 +253,7 @@ impl Subject {
     pub fn value(&self, facts: &(impl Facts + ?Sized)) -> Option<f64> {
         match &self.0 {
             Form::Quantity(quantity) => quantity.value(facts),
-            Form::Test(test) => Some(f64::from(u8::from(test.holds(facts, Happened::default())))),
+            Form::Test(test) => Some(f64::from(u8::from(test.holds(facts, EventCategories::default())))),
         }
     }
 }

@@ -22,7 +22,7 @@ pub use incident::{Incident, Part, ResilienceMessage};
 pub use job::JobEvent;
 pub use record::Trace;
 pub use sink::{AnySink, Discard, Sink};
-pub use switchyard_base::candidate::{CANDIDATES, Candidate, Verdict, Who};
+pub use switchyard_base::candidate::{CANDIDATES, Candidate, CandidateId, Verdict};
 pub use switchyard_consensus::{Invariant, Violation};
 
 use serde::Serialize;
@@ -30,6 +30,9 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard_consensus::raft::Why as RaftWhy;
 use switchyard_consensus::{AnyNote, MessageName, Purpose};
+
+// The released names.
+pub use self::{CandidateId as Who, DecisionReason as Why};
 
 /// A place where things happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -73,7 +76,7 @@ pub enum EventKind {
     /// The ledger recorded the task: from here on it cannot be lost.
     TaskSubmitted { task: TaskId },
     /// The dispatcher gave the task to a node, and the ledger recorded it. `attempt` is the fencing token.
-    TaskAssigned { task: TaskId, node: NodeId, attempt: u32, why: Why },
+    TaskAssigned { task: TaskId, node: NodeId, attempt: u32, why: DecisionReason },
     /// The task is recorded and waits for so many others that are not done.
     TaskHeldBack { task: TaskId, unfinished: u32 },
     /// The last task that this one waited for is done: it may run.
@@ -81,9 +84,16 @@ pub enum EventKind {
     /// The task entered a queue: the central one at the control plane, or a worker's own.
     TaskQueued { task: TaskId, length: u32 },
     /// A worker began or resumed the task.
-    TaskStarted { task: TaskId, node: NodeId, attempt: u32, remaining: Duration, why: Why },
+    TaskStarted { task: TaskId, node: NodeId, attempt: u32, remaining: Duration, why: DecisionReason },
     /// A worker stopped the task before its end: its slice was over, or another took its place.
-    TaskPreempted { task: TaskId, node: NodeId, attempt: u32, remaining: Duration, by: Option<TaskId>, why: Why },
+    TaskPreempted {
+        task: TaskId,
+        node: NodeId,
+        attempt: u32,
+        remaining: Duration,
+        by: Option<TaskId>,
+        why: DecisionReason,
+    },
     /// A worker did the last of the task's work.
     TaskFinished { task: TaskId, node: NodeId, attempt: u32 },
     /// The ledger recorded the task as done, once and for all.
@@ -160,9 +170,9 @@ pub enum EventKind {
     /// The ledger has a new container, which waits for a node.
     ContainerCreated { container: ContainerId, service: ServiceId, replica: u16, version: u16 },
     /// A node was chosen for the container, and the ledger recorded it. `attempt` is the fencing token.
-    ContainerPlaced { container: ContainerId, node: NodeId, attempt: u32, why: Why },
+    ContainerPlaced { container: ContainerId, node: NodeId, attempt: u32, why: DecisionReason },
     /// No node can be chosen for the container; what was compared says why.
-    ContainerUnplaced { container: ContainerId, why: Why },
+    ContainerUnplaced { container: ContainerId, why: DecisionReason },
     /// A node began to fetch the container's image, or waits for it, until `due`.
     ContainerPulling { container: ContainerId, node: NodeId, due: Time },
     /// A node started the container, for so many times before.
@@ -239,8 +249,8 @@ pub enum EventKind {
 
 /// The reason of a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Why {
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Why"))]
+pub struct DecisionReason {
     /// The rule that decided.
     pub rule: Rule,
     /// How many candidates there were in all; the trace keeps at most [`CANDIDATES`] of them.

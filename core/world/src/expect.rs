@@ -14,7 +14,7 @@ use serde_json::Value;
 use std::fmt;
 use switchyard_base::failure::Failure;
 use switchyard_scenario::{Bounds, Scenario};
-use switchyard_trace::predicate::{Facts, Predicate, Subject, released_name};
+use switchyard_trace::predicate::{ExpectationTarget, Facts, Predicate, released_name};
 
 /// A claim and what became of it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -86,7 +86,7 @@ fn is_over_nothing(view: &View, key: &str) -> bool {
 
 /// The value of what an expectation names: a metric or a condition.
 pub fn value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
-    figure(view, name).or_else(|| Subject::parse(name).ok()?.value(facts))
+    figure(view, name).or_else(|| ExpectationTarget::parse(name).ok()?.value(facts))
 }
 
 /// The value of a metric such as `all.turnaround.mean`, `tasks.completed`, `classes.web.wait.p90`,

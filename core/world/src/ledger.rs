@@ -22,10 +22,13 @@ mod container_command;
 mod shards;
 
 pub use command::{Command, NodeRecord, Outcome, Record};
-pub use container::{ContainerRecord, Containers, ServiceRecord, Standing};
+pub use container::{ContainerRecord, Containers, ReportOrder, ServiceRecord};
+
+// The released names.
+pub use self::{ContainerReport as Told, ReportOrder as Standing};
 /// The released name of [`ContainerCommand`].
 pub use container_command::ContainerCommand as Deed;
-pub use container_command::{ContainerCommand, Told};
+pub use container_command::{ContainerCommand, ContainerReport};
 pub use shards::ShardMap;
 
 use crate::view::TaskStatus;

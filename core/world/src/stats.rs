@@ -16,7 +16,7 @@ pub use flow::Flow;
 pub(crate) use gauge::Gauge;
 pub(crate) use stopwatch::Stopwatch;
 pub use tails::Tails;
-pub use trend::Gatherer;
+pub use trend::TrendBuilder;
 pub use usage::{Meters, Usage};
 
 use crate::view::{Stat, Summary};
@@ -24,6 +24,9 @@ use histogram::Histogram;
 use switchyard_base::clock::Duration;
 use switchyard_base::order::nearest_rank;
 use switchyard_base::order::sort;
+
+// The released name.
+pub use self::TrendBuilder as Gatherer;
 
 /// How many values of a class are kept one by one before they go into histograms.
 pub const EXACT: usize = 1_024;

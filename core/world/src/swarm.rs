@@ -6,7 +6,7 @@
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
-use switchyard_scenario::{All, ChangeWay, Faults, Impair, Input, Scenario, Slow, Step, Way};
+use switchyard_scenario::{All, ChangeWay, DirectedLink, Faults, Impair, Input, Scenario, Slow, Step};
 
 /// The most faults of one kind.
 const FAULTS_MAX: usize = 2_000;
@@ -82,7 +82,7 @@ fn drawn(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) ->
         });
         swarm.draw("cut", rates.cut, |rng| {
             let (from, to) = two(controls, rng);
-            let way = Way { from, to };
+            let way = DirectedLink { from, to };
             (Input::Cut(way), Some(Input::Heal(All::All)))
         });
     }

@@ -36,6 +36,9 @@ use switchyard_base::ids::{ClassId, NodeId, RegionId, ReplicaId, Seq, TaskId, Te
 use switchyard_scenario::Binding;
 use switchyard_trace::trace::{MessageKind, Site, Violation};
 
+// The released name.
+pub use self::TaskPhase as Stretch;
+
 /// One moment of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -521,7 +524,7 @@ pub struct Span {
     /// Which task.
     pub task: TaskId,
     /// What it did.
-    pub stretch: Stretch,
+    pub stretch: TaskPhase,
     /// Its class.
     pub class: ClassId,
     /// Which attempt.
@@ -540,9 +543,9 @@ pub struct Span {
 
 /// What a task does for a stretch of time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Stretch"))]
 #[serde(rename_all = "snake_case")]
-pub enum Stretch {
+pub enum TaskPhase {
     /// It runs.
     Run,
     /// It does I/O.

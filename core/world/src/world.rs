@@ -57,7 +57,7 @@ pub use view::log::ReplicaLog;
 use crate::stats::{ClassStats, Flow, Mean, Stopwatch, Tails, Usage};
 use crate::swarm;
 use clients::dependencies::Vertex;
-use clients::keys::KeyBook;
+use clients::keys::KeyTable;
 use clients::source::{SourceState, Tasks};
 use containers::services::Services;
 use control::host::Plane;
@@ -65,14 +65,14 @@ use control::node::ControlNode;
 use network::link::Network;
 use scheduler::dispatch::Dispatcher;
 use scheduler::explain::{Attempt, Funnels};
-use scheduler::policies::{Choice, Regime};
+use scheduler::policies::{ActivePolicies, Choice};
 use scheduler::route::{CandidateSet, Streams};
 use setup::Setup;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
-use switchyard_base::pending::{Pending, Rank};
+use switchyard_base::pending::{EventQueue, Rank};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::Term;
 use switchyard_scenario::{Input, Problem, Scenario, Step};
@@ -93,7 +93,7 @@ struct Counts {
     moved: u64,
     offices: u64,
     /// The last leader with its term, and how often a leader resumed serving in the same term.
-    office: Option<(ReplicaId, Term)>,
+    leadership: Option<(ReplicaId, Term)>,
     renewals: u64,
     refused: u64,
     stale_reads: u64,
@@ -104,7 +104,7 @@ struct Counts {
     led: Stopwatch,
     available: Stopwatch,
     /// When the last input happened, or the last change of workers or containers.
-    disturbed: Time,
+    last_change_at: Time,
     /// When a worker last sent a task back.
     returned_at: Time,
 }
@@ -117,21 +117,21 @@ pub struct World {
     /// The number of the next event.
     next: Seq,
     steps: u64,
-    pending: Pending<Timer>,
+    pending: EventQueue<Timer>,
     /// How many of `pending` go on for ever by themselves: heartbeats and watching for them.
     housekeeping: usize,
     /// True while the caller may give inputs beyond the script: the world does not fall quiet then.
-    awaits: bool,
+    expects_input: bool,
     /// True when it would have fallen quiet, had no further input been expected.
-    strayed: bool,
+    skipped_quiescence: bool,
     script: Vec<Step>,
     skipped: faults::skipped::Skipped,
     sources: Vec<SourceState>,
     tasks: Tasks,
     /// How far the tasks are that others wait for; empty when none does.
     depend: Vec<Vertex>,
-    keys: KeyBook,
-    regime: Regime,
+    keys: KeyTable,
+    active_policies: ActivePolicies,
     /// Policies chosen during the run, by the numbers that the ledger knows them by.
     choices: Vec<Choice>,
     /// The sets of candidates that balancers have chosen among, by their numbers.
@@ -162,7 +162,7 @@ pub struct World {
     /// By tenant: how many of its tasks are done, and the sum of their slowdowns in thousandths.
     shares: Vec<(u64, u128)>,
     /// How far predictions were from the truth.
-    misjudged: Mean,
+    prediction_error: Mean,
     counts: Counts,
     first_arrival: Option<Time>,
     last_completion: Time,
@@ -214,17 +214,17 @@ impl World {
             now: Time::ZERO,
             next: Seq(0),
             steps: 0,
-            pending: Pending::default(),
+            pending: EventQueue::default(),
             housekeeping: 0,
-            awaits: false,
-            strayed: false,
+            expects_input: false,
+            skipped_quiescence: false,
             script: Vec::new(),
             skipped: faults::skipped::Skipped::new(scenario.script.len()),
             sources: SourceState::all(&setup, seed)?,
             tasks: Tasks::default(),
             depend: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
-            keys: KeyBook::new(&setup.keys),
-            regime: Regime::new(&setup.policies),
+            keys: KeyTable::new(&setup.keys),
+            active_policies: ActivePolicies::new(&setup.policies),
             choices: Vec::new(),
             candidate_sets: vec![CandidateSet::default()],
             controls: vec![ControlNode::alone(Dispatcher::new(
@@ -248,7 +248,7 @@ impl World {
             tails: Tails::default(),
             classes: vec![ClassStats::default(); setup.classes.len()],
             shares: vec![(0, 0); setup.tenants.len()],
-            misjudged: Mean::default(),
+            prediction_error: Mean::default(),
             counts: Counts::default(),
             first_arrival: None,
             last_completion: Time::ZERO,
@@ -264,18 +264,18 @@ impl World {
                 world.add_worker(spec, copy)?;
             }
         }
-        world.found_services();
+        world.init_services();
         if scenario.is_elastic() {
-            world.found_elastic(scenario);
+            world.init_elastic(scenario);
         }
         if let Some(control) = &scenario.control {
             world.found(control, scenario);
         }
         if scenario.has_clients() || scenario.is_supervised() {
-            world.found_resilience(scenario, seed)?;
+            world.init_resilience(scenario, seed)?;
         }
         if let Some(batch) = &scenario.batch {
-            world.found_batch(batch, seed)?;
+            world.init_batch(batch, seed)?;
         }
         world.start_sources();
         for step in &scenario.script {
@@ -326,7 +326,7 @@ impl World {
 
     /// Lets an input happen at its moment, which must not be in the past.
     pub fn schedule(&mut self, step: Step) {
-        self.strayed = false;
+        self.skipped_quiescence = false;
         if self.scripts.is_none() && step.input.has_script() {
             self.scripts = Some(Box::default());
         }
@@ -341,14 +341,14 @@ impl World {
 
     /// Says whether an input is to come that was not let happen yet. A run that is given its inputs one by one is then the
     /// same as one that has them all in its script.
-    pub fn await_input(&mut self, awaits: bool) {
-        self.awaits = awaits;
+    pub fn await_input(&mut self, expects_input: bool) {
+        self.expects_input = expects_input;
     }
 
     /// True when nothing is left to happen but heartbeats, unless an input is to come; or when only that an input is to
     /// come has kept it going. What was seen then means nothing where no input comes.
     pub fn is_lull(&self) -> bool {
-        self.strayed || (!self.must_decide() && self.rests())
+        self.skipped_quiescence || (!self.must_decide() && self.is_quiescent())
     }
 
     /// About how many bytes a copy of it takes: what grows with nodes, tasks and logs.
@@ -428,11 +428,11 @@ impl World {
         if next.is_none_or(|at| at > until) {
             return false;
         }
-        if self.rests() && !self.must_decide() {
-            if !self.awaits {
+        if self.is_quiescent() && !self.must_decide() {
+            if !self.expects_input {
                 return false;
             }
-            self.strayed = true;
+            self.skipped_quiescence = true;
         }
         self.steps += 1;
         let (at, timer) = self.pending.pop_seen();
@@ -486,12 +486,12 @@ impl World {
 
     #[inline]
     fn is_quiet(&self) -> bool {
-        !self.awaits && self.rests()
+        !self.expects_input && self.is_quiescent()
     }
 
     /// True when only heartbeats are left and no failure is waiting to be detected. Control nodes never rest.
     #[inline]
-    fn rests(&self) -> bool {
+    fn is_quiescent(&self) -> bool {
         self.pending.len() == self.housekeeping && (self.housekeeping == 0 || self.detector_is_accurate())
     }
 

@@ -13,7 +13,7 @@ const LISTED_MAX: usize = 200;
 
 /// Why a file has no contents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unread {
+pub enum ReadFailure {
     /// It has no tables. They may be in its write-ahead log.
     Empty,
     /// It is the database of another program.
@@ -24,7 +24,7 @@ pub enum Unread {
     Damaged,
 }
 
-impl From<Damaged> for Unread {
+impl From<Damaged> for ReadFailure {
     fn from(Damaged: Damaged) -> Self {
         Self::Damaged
     }
@@ -126,16 +126,16 @@ impl Contents {
     /// Reads a file with its write-ahead log, which may be empty.
     ///
     /// # Errors
-    /// See [`Unread`].
-    pub fn read(file: &[u8], log: &[u8]) -> Result<Self, Unread> {
+    /// See [`ReadFailure`].
+    pub fn read(file: &[u8], log: &[u8]) -> Result<Self, ReadFailure> {
         let reader = Reader::new(file, log)?;
         match reader.identity()? {
-            (0, 0) if reader.is_empty()? => return Err(Unread::Empty),
-            (APPLICATION, version) if version > Self::VERSION => return Err(Unread::Newer(version)),
+            (0, 0) if reader.is_empty()? => return Err(ReadFailure::Empty),
+            (APPLICATION, version) if version > Self::VERSION => return Err(ReadFailure::Newer(version)),
             (APPLICATION, 1..) => {}
             // What `.dump` of sqlite3 writes has the tables and not the header.
             (0, 0) if Table::all().all(|table| matches!(reader.root(table.name()), Ok(Some(_)))) => {}
-            _ => return Err(Unread::Foreign),
+            _ => return Err(ReadFailure::Foreign),
         }
         let mut unlisted = 0;
         Ok(Self { runs: runs(&reader, &mut unlisted)?, sweeps: sweeps(&reader, &mut unlisted)?, unlisted })

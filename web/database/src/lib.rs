@@ -11,6 +11,6 @@ mod contents;
 mod replay;
 mod save;
 
-pub use contents::{Comparison, Contents, Row, Run, State, Sweep, Unread};
+pub use contents::{Comparison, Contents, ReadFailure, Row, Run, State, Sweep};
 pub use replay::Replay;
-pub use save::{Unsaved, save};
+pub use save::{SaveFailure, save};

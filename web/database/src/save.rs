@@ -16,7 +16,7 @@ const BYTES_MAX: usize = 140_000_000;
 
 /// Why a run makes no file.
 #[derive(Debug)]
-pub enum Unsaved {
+pub enum SaveFailure {
     /// The scenario does not run.
     Scenario(Problem),
     /// Its rows are too many to be held in memory at once.
@@ -26,13 +26,13 @@ pub enum Unsaved {
 /// The file that `switchyard run SOURCE --store` makes. A run that is not over at `at` is kept as stopped there.
 ///
 /// # Errors
-/// See [`Unsaved`].
-pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, Unsaved> {
-    let mut world = World::new(scenario).map_err(Unsaved::Scenario)?;
+/// See [`SaveFailure`].
+pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, SaveFailure> {
+    let mut world = World::new(scenario).map_err(SaveFailure::Scenario)?;
     // A run that is over has its own end, which `at` may have passed: its figures are over its length.
     let mut ahead = world.clone();
     ahead.run(at, &mut ());
-    ahead.check_scripts().map_err(Unsaved::Scenario)?;
+    ahead.check_scripts().map_err(SaveFailure::Scenario)?;
     let is_early = !ahead.is_over();
     drop(ahead);
 
@@ -44,7 +44,7 @@ pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, Unsa
             world.run_some(if is_early { at } else { Time::NEVER }, STEPS, &mut fingerprint.before(&mut recorder));
         recorder.gather(&world);
         if recorder.batch.bytes() > BYTES_MAX {
-            return Err(Unsaved::TooLong);
+            return Err(SaveFailure::TooLong);
         }
     }
     let view = world.view();
@@ -56,7 +56,7 @@ pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, Unsa
     let json = Document::new(&report, &view, &made_by, is_early).with_progress(&progress).with_notes(&notes).text();
     let end = End { report: &report, text, json, is_early };
     let reached = recorder.finish(&world, fingerprint, &end);
-    file(&[&origin.batch(&reached), &recorder.batch]).ok_or(Unsaved::TooLong)
+    file(&[&origin.batch(&reached), &recorder.batch]).ok_or(SaveFailure::TooLong)
 }
 
 /// The schema, with these batches as the rows of run 1.

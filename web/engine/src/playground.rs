@@ -8,7 +8,7 @@ use switchyard::clock::Time;
 use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{Scenario, from_text};
 use switchyard_picture::library;
-use switchyard_picture::worker::{Job, News, Request, file};
+use switchyard_picture::worker::{Job, Request, WorkerMessage, file};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
@@ -19,21 +19,21 @@ const TELL_EVERY_MS: f64 = 80.0;
 
 /// Takes jobs and does them.
 pub fn serve() {
-    std::panic::set_hook(Box::new(|info| tell(&News::Failed(info.to_string()))));
+    std::panic::set_hook(Box::new(|info| tell(&WorkerMessage::Failed(info.to_string()))));
     listen(|message| {
         let Some(text) = message.as_string() else { return spawn_local(answer(message.unchecked_into())) };
         reply(from_text(&text).map_err(|error| error.to_string()).and_then(work));
     });
-    tell(&News::Ready);
+    tell(&WorkerMessage::Ready);
 }
 
-fn tell(news: &News) {
+fn tell(news: &WorkerMessage) {
     post(&serde_json::to_string(news).unwrap_or_default().into());
 }
 
-fn reply(outcome: Result<News, String>) {
-    match outcome.unwrap_or_else(News::Failed) {
-        News::Written(text) => post(&Array::of1(&text.into())),
+fn reply(outcome: Result<WorkerMessage, String>) {
+    match outcome.unwrap_or_else(WorkerMessage::Failed) {
+        WorkerMessage::Written(text) => post(&Array::of1(&text.into())),
         news => tell(&news),
     }
 }
@@ -50,17 +50,19 @@ async fn answer(message: Array) {
         }
         Err(error) => Err(error.to_string()),
     };
-    reply(written.map(News::Written));
+    reply(written.map(WorkerMessage::Written));
 }
 
 /// Does a job.
-fn work(job: Job) -> Result<News, String> {
+fn work(job: Job) -> Result<WorkerMessage, String> {
     match job {
-        Job::Sweep { scenario, settings, rhos, seeds } => sweep(&scenario, &settings, rhos, seeds).map(News::Done),
-        Job::Write(order) => order.fill().map(News::Written),
+        Job::Sweep { scenario, settings, rhos, seeds } => {
+            sweep(&scenario, &settings, rhos, seeds).map(WorkerMessage::Done)
+        }
+        Job::Write(order) => order.fill().map(WorkerMessage::Written),
         Job::Frames { order, moments } => {
-            order.frames(moments.into_iter().map(Time))?.for_each(|frame| reply(Ok(News::Written(frame))));
-            Ok(News::Ready)
+            order.frames(moments.into_iter().map(Time))?.for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
+            Ok(WorkerMessage::Ready)
         }
     }
 }
@@ -74,7 +76,7 @@ fn sweep(scenario: &Scenario, settings: &[Setting], rhos: Vec<f64>, seeds: u32) 
         let now = js_sys::Date::now();
         if now - told > TELL_EVERY_MS {
             told = now;
-            tell(&News::Progress(sweep.progress(), sweep.curves()));
+            tell(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));
         }
     }
     Ok(sweep.curves())

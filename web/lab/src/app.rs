@@ -40,7 +40,7 @@ pub enum Origin {
 
 /// A source, and how it is looked at.
 #[derive(Clone, PartialEq)]
-struct Look {
+struct ViewSettings {
     source: Source,
     origin: Origin,
     query: Query,
@@ -49,7 +49,7 @@ struct Look {
 
 /// What is on the screen.
 struct Seen {
-    look: Look,
+    look: ViewSettings,
     /// Without its drawing.
     shown: Shown,
     drawing: Option<Rc<Drawing>>,
@@ -89,9 +89,9 @@ pub struct Lab {
     embedded: bool,
     editing: bool,
     catalogue: Catalogue,
-    requested: Look,
+    requested: ViewSettings,
     /// The request for a picture that is on its way.
-    pending: Option<(Look, DrawOptions)>,
+    pending: Option<(ViewSettings, DrawOptions)>,
     seen: Option<Seen>,
     searched: Option<Searched>,
     error: Option<(Origin, String)>,
@@ -148,13 +148,15 @@ impl Component for Lab {
                 // An edited history is checked against the same model.
                 let consistency = self.requested.query.consistency.clone().filter(|_| origin == Origin::Editor);
                 let query = Query { consistency, ..Query::default() };
-                self.request_look(cx, Look { source, origin, query, window: None });
+                self.request_look(cx, ViewSettings { source, origin, query, window: None });
             }
             Message::OpenFile(file) => cx.link().send_future_batch(open(file, self.language, self.embedded)),
             Message::Unreadable(error) => self.error = Some((Origin::Chooser, error)),
             Message::Navigated => self.request_look(cx, addressed()),
-            Message::Choose(query) => self.request_look(cx, Look { query, window: None, ..self.requested.clone() }),
-            Message::Window(window) => self.request_look(cx, Look { window, ..self.requested.clone() }),
+            Message::Choose(query) => {
+                self.request_look(cx, ViewSettings { query, window: None, ..self.requested.clone() })
+            }
+            Message::Window(window) => self.request_look(cx, ViewSettings { window, ..self.requested.clone() }),
             Message::Condition((condition, typed)) => {
                 if let Some(searched) = &mut self.searched {
                     (searched.condition, searched.typed) = (condition, typed);
@@ -204,13 +206,13 @@ impl Component for Lab {
 }
 
 impl Lab {
-    fn request_look(&mut self, cx: &Context<Self>, look: Look) {
+    fn request_look(&mut self, cx: &Context<Self>, look: ViewSettings) {
         self.requested = look;
         self.error = None;
         self.ask(cx);
     }
 
-    fn draw_options(&self, look: &Look) -> DrawOptions {
+    fn draw_options(&self, look: &ViewSettings) -> DrawOptions {
         let Query { view, consistency, key } = look.query.clone();
         let (window, width, language) = (look.window, self.width, self.language);
         DrawOptions { consistency, view, key, window, width, language, theme: Theme::Page }
@@ -266,7 +268,7 @@ impl Lab {
         }
     }
 
-    fn show(&mut self, look: Look, mut shown: Shown) {
+    fn show(&mut self, look: ViewSettings, mut shown: Shown) {
         let is_new = self.seen.as_ref().is_none_or(|seen| seen.look.source != look.source);
         if is_new && look.origin == Origin::Search {
             self.focus = Some("#headline");
@@ -307,7 +309,7 @@ impl Lab {
 
     fn title(&self) -> &str {
         match &self.seen {
-            Some(Seen { look: Look { origin: Origin::File(name), .. }, .. }) => name,
+            Some(Seen { look: ViewSettings { origin: Origin::File(name), .. }, .. }) => name,
             Some(seen) if !seen.shown.about.title.en.is_empty() => seen.shown.about.title.of(self.language),
             Some(_) if self.language == Language::Zh => "未命名",
             Some(_) => "Untitled",

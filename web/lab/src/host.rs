@@ -5,11 +5,11 @@
 use crate::browser;
 use js_sys::{JSON, Object, Reflect};
 use serde_json::{Value, json};
-use switchyard_diagram::Story;
+use switchyard_diagram::Caption;
 use web_sys::MessageEvent;
 
 /// The picture is there.
-pub fn report_ready(story: Option<&Story>) {
+pub fn report_ready(story: Option<&Caption>) {
     post(json!({ "event": "ready", "state": state(story) }));
 }
 
@@ -25,7 +25,7 @@ pub fn report_height() {
 }
 
 /// Answers a message, if it is an order of the page around the figure.
-pub fn answer(event: &MessageEvent, story: Option<&Story>) -> Option<()> {
+pub fn answer(event: &MessageEvent, story: Option<&Caption>) -> Option<()> {
     let parent = browser::window().parent().ok()??;
     let field = |name: &str| Reflect::get(&event.data(), &name.into()).ok();
     if !Object::is(&event.source()?.into(), &parent) || field("switchyard")?.as_f64() != Some(1.0) {
@@ -39,7 +39,7 @@ pub fn answer(event: &MessageEvent, story: Option<&Story>) -> Option<()> {
     Some(())
 }
 
-fn state(story: Option<&Story>) -> String {
+fn state(story: Option<&Caption>) -> String {
     json!({ "holds": story.and_then(|story| story.holds), "headline": story.map(|story| &story.headline) }).to_string()
 }
 

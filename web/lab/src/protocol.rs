@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
-use switchyard_diagram::{Drawing, Language, Story, Text, Theme, View};
+use switchyard_diagram::{Caption, Drawing, Language, Text, Theme, View};
 pub use switchyard_diagram::{Exploration, Outcome};
 
 /// What is asked about a source.
@@ -127,7 +127,7 @@ pub struct Shown {
     /// What it is.
     pub about: About,
     /// None for a scenario of the scheduler.
-    pub story: Option<Story>,
+    pub story: Option<Caption>,
     /// None where there is nothing to draw.
     pub drawing: Option<Drawing>,
     /// Time windows that show all of the view, one after the other; none where the drawing shows all of it.

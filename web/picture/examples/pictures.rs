@@ -5,17 +5,19 @@
 //! A name is a built-in scenario, a subject, or a file. The moment is by default at 60 % of the run.
 
 use std::{env, error::Error, fs, path::Path};
-use switchyard_diagram::svg::{Dress, Ink, Pen, Type};
+use switchyard_diagram::svg::{Colour, ColourScheme, SvgBuilder, TextStyle};
 use switchyard_picture::subject::{Canvas, Picture};
 use switchyard_picture::{player::Player, text::Lang};
-use switchyard_playground::{builtin, clock::Time, scenario::Scenario, subject::Subject};
+use switchyard_playground::{builtin, clock::Time, scenario::Scenario, subject::PictureKind};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<_> = env::args().skip(1).collect();
     let [folder, sizes, names @ ..] = &arguments[..] else { return Err("a folder, sizes and names are needed".into()) };
     let has = |word: &str| names.iter().any(|name| name == word);
-    let (dress, lang) =
-        (if has("dark") { Dress::Dark } else { Dress::Light }, if has("zh") { Lang::Zh } else { Lang::En });
+    let (colour_scheme, lang) = (
+        if has("dark") { ColourScheme::Dark } else { ColourScheme::Light },
+        if has("zh") { Lang::Zh } else { Lang::En },
+    );
     fs::create_dir_all(folder)?;
     for name in names {
         let (wanted, seconds) = name.split_once('@').map_or((name.as_str(), None), |(name, at)| (name, Some(at)));
@@ -32,12 +34,14 @@ fn main() -> Result<(), Box<dyn Error>> {
             println!("{key} at {} µs: {} | {}", frame.view.now.0, caption.said, caption.more);
             for size in sizes.split(',') {
                 let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
-                let (canvas, mut pen) =
-                    (Canvas::new(&frame, lang, [width.parse()?, height.parse()?]), Pen::painting(dress.paint()));
+                let (canvas, mut pen) = (
+                    Canvas::new(&frame, lang, [width.parse()?, height.parse()?]),
+                    SvgBuilder::painting(colour_scheme.paint()),
+                );
                 let mut height = canvas.area.height;
                 pen.moved(16.0, 16.0, 1.0, |pen| height = height.max((picture.draw)(pen, &canvas)));
-                pen.text(16.0, height + 38.0, Type::new(13.0, Ink::Soft), &format!("{key}: {}", caption.said));
-                let svg = pen.finish([canvas.area.width + 32.0, height + 50.0], Ink::Stage, lang.tag(), &key, "");
+                pen.text(16.0, height + 38.0, TextStyle::new(13.0, Colour::Soft), &format!("{key}: {}", caption.said));
+                let svg = pen.finish([canvas.area.width + 32.0, height + 50.0], Colour::Stage, lang.tag(), &key, "");
                 let moment = seconds.map_or(String::new(), |at| format!("@{at}"));
                 fs::write(Path::new(folder).join(format!("{size}-{key}{moment}.svg")), svg)?;
             }
@@ -51,5 +55,5 @@ fn scenarios(name: &str) -> Result<Vec<(String, Scenario)>, Box<dyn Error>> {
         return Ok(vec![(stem.to_string_lossy().into_owned(), Scenario::parse(&fs::read_to_string(name)?)?)]);
     }
     let all = builtin::SCENARIOS.iter().filter_map(|(key, _)| Some(((*key).to_owned(), builtin::scenario(key)?)));
-    Ok(all.filter(|(key, scenario)| key == name || Subject::of(scenario).key() == name).collect())
+    Ok(all.filter(|(key, scenario)| key == name || PictureKind::of(scenario).key() == name).collect())
 }

@@ -10,7 +10,7 @@ pub mod offline;
 
 use crate::panel::Tab;
 use crate::player::Player;
-use crate::share::{self, Shown};
+use crate::share::{self, ViewRequest};
 use crate::text::Lang;
 use crate::theme::Theme;
 use crate::views::Embed;
@@ -28,7 +28,7 @@ const BESIDE: f64 = 1024.0;
 
 /// What an address asks for.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Wanted {
+pub struct EmbedOptions {
     /// What is shown.
     pub embed: Embed,
     /// What runs: a key, a scenario's text, or a link's; the default scenario when empty.
@@ -45,7 +45,7 @@ pub struct Wanted {
     pub lang: Option<Lang>,
 }
 
-impl Wanted {
+impl EmbedOptions {
     /// Reads the parameters.
     ///
     /// # Errors
@@ -105,7 +105,7 @@ impl Wanted {
         })
     }
 
-    /// The parameters that ask for this, without those that say what is usual anyway: [`Wanted::read`] gives the same.
+    /// The parameters that ask for this, without those that say what is usual anyway: [`EmbedOptions::read`] gives the same.
     pub fn asked(&self) -> Vec<(&'static str, String)> {
         let stage = if self.embed.subject { "subject" } else { "stage" };
         let views: Vec<_> =
@@ -144,7 +144,7 @@ impl Wanted {
     ///
     /// # Errors
     /// Why there is no such run.
-    pub fn open(&self) -> Result<(Player, Shown), String> {
+    pub fn open(&self) -> Result<(Player, ViewRequest), String> {
         let (mut player, shown) = if link::is_link(&self.scenario) {
             let followed = share::read(&self.scenario)?;
             (followed.player, followed.shown)
@@ -154,10 +154,10 @@ impl Wanted {
                 None => (self.scenario()?, Time::ZERO),
             };
             let link = Link { at: self.at.unwrap_or(at), ..Link::to(scenario) };
-            (Player::open(link)?, Shown::default())
+            (Player::open(link)?, ViewRequest::default())
         };
         player.set_playing(self.autoplay);
-        Ok((player, Shown { embed: Some(self.embed), ..shown }))
+        Ok((player, ViewRequest { embed: Some(self.embed), ..shown }))
     }
 
     /// Whether it needs the interpreter of scripts.
@@ -186,8 +186,8 @@ mod tests {
     use super::*;
     use crate::still::Kind;
 
-    fn read(pairs: &[(&str, &str)]) -> Result<Wanted, String> {
-        Wanted::read(|key| pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.to_owned()))
+    fn read(pairs: &[(&str, &str)]) -> Result<EmbedOptions, String> {
+        EmbedOptions::read(|key| pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.to_owned()))
     }
 
     #[test]

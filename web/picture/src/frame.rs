@@ -15,8 +15,8 @@ use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
 use switchyard::scenario::{Note, Step};
-use switchyard::session::{BranchId, BranchView, Contrast, Deed, Parting, Session};
-use switchyard::subject::Subject;
+use switchyard::session::{BranchId, BranchPoint, BranchView, Contrast, Deed, Session};
+use switchyard::subject::PictureKind;
 use switchyard::trace::Trace;
 use switchyard::view::{ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView};
 
@@ -49,7 +49,7 @@ pub struct Moment {
     /// Which run this is: a number that changes whenever another scenario is loaded.
     pub run: u32,
     /// What its scenario is about.
-    pub subject: Subject,
+    pub subject: PictureKind,
     /// The settings that have no effect under the policies in force.
     pub notes: Rc<[Note]>,
     /// The moment as the core shows it.
@@ -73,7 +73,7 @@ pub struct Moment {
     /// What stops the run, as it was written.
     pub stops: Vec<String>,
     /// The branch that is compared, at the same moment.
-    pub beside: Option<Beside>,
+    pub beside: Option<ComparedBranch>,
     /// What is different in the two branches that are compared; nothing when none are.
     pub contrast: Rc<Contrast>,
     /// The branch that is shown.
@@ -114,13 +114,13 @@ impl Moment {
 }
 
 /// Another branch at the same moment.
-pub struct Beside {
+pub struct ComparedBranch {
     /// The moment there.
     pub frame: Frame,
     /// The first input that both do not have in common, here and there.
     pub inputs: [Option<Step>; 2],
     /// Where both part, as far as is known.
-    pub parting: Option<Parting>,
+    pub parting: Option<BranchPoint>,
 }
 
 /// A shared, unchanging [`Moment`].

@@ -1,9 +1,9 @@
 //! The sources of scenarios: built in, typed, or opened from a file.
 //!
-//! Reading happens before anything of the running simulation is touched; what cannot be read is a [`Refusal`] with its
+//! Reading happens before anything of the running simulation is touched; what cannot be read is a [`OpenError`] with its
 //! place.
 
-use crate::text::{Lang, Text, Told as _};
+use crate::text::{Lang, Text, TranslateError as _};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use switchyard::builtin::{self, TITLES};
@@ -15,7 +15,7 @@ use switchyard::{cost, import, link, script};
 
 /// Why a text or a file is not a scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Refusal {
+pub struct OpenError {
     /// What is wrong and what was expected.
     pub message: String,
     /// What it is about, such as `policies.queue`; may be empty.
@@ -26,13 +26,13 @@ pub struct Refusal {
     pub is_field: bool,
 }
 
-impl From<String> for Refusal {
+impl From<String> for OpenError {
     fn from(message: String) -> Self {
         Self { message, ..Self::default() }
     }
 }
 
-impl From<ScenarioError> for Refusal {
+impl From<ScenarioError> for OpenError {
     fn from(error: ScenarioError) -> Self {
         let place = (error.line > 0).then_some((error.line, error.column));
         Self { message: error.message, path: error.path, place, is_field: false }
@@ -50,7 +50,7 @@ pub fn builtin(place: usize) -> Option<Scenario> {
 }
 
 /// The place of this scenario among the built-in ones, when it is one of them, unchanged.
-pub fn place_of(scenario: &Scenario) -> Option<usize> {
+pub fn index_of(scenario: &Scenario) -> Option<usize> {
     let key = builtin::key_of(scenario)?;
     TITLES.iter().position(|(known, _)| *known == key)
 }
@@ -72,12 +72,12 @@ pub fn scale_of(scenario: &Scenario) -> Option<u16> {
 ///
 /// # Errors
 /// The first thing that is wrong.
-pub fn parse(text: &str) -> Result<Scenario, Refusal> {
+pub fn parse(text: &str) -> Result<Scenario, OpenError> {
     Ok(Scenario::parse(text)?)
 }
 
 /// The scenario of a file, and what of the file is not used, in sentences.
-pub type Opened = Result<Imported, Refusal>;
+pub type Opened = Result<Imported, OpenError>;
 
 /// Reads a file in any format that the core knows; with `columns`, as a table. Only the worker calls it, so that the page is
 /// without the importers.
@@ -95,12 +95,12 @@ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opti
     let text = import::text(bytes).ok()?;
     match columns.map_or_else(|| import::format_of(name, &text), |_| Some(Format::Csv))? {
         Format::Scenario => {
-            let parsed = parse(&text).map_err(|refusal| Refusal { is_field: true, ..refusal });
+            let parsed = parse(&text).map_err(|refusal| OpenError { is_field: true, ..refusal });
             Some(parsed.map(|scenario| Imported { scenario, ignored: Vec::new() }))
         }
         Format::Csv if bytes.len() <= TABLE_MAX => {
             let imported = import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
-            Some(imported.map_err(Refusal::from))
+            Some(imported.map_err(OpenError::from))
         }
         _ => None,
     }
@@ -121,12 +121,12 @@ pub fn skim(text: &str) {
 }
 
 /// An error with its place, in words.
-pub fn describe_refusal(lang: Lang, refusal: &Refusal) -> String {
+pub fn describe_refusal(lang: Lang, refusal: &OpenError) -> String {
     let place = match refusal.place {
         Some((line, column)) => lang.fill(Text::AtPlace, &[&line.to_string(), &column.to_string()]),
         None => String::new(),
     };
-    let parts = [place, refusal.path.clone(), lang.told(&refusal.message)];
+    let parts = [place, refusal.path.clone(), lang.translate_error(&refusal.message)];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ")
 }
 
@@ -140,7 +140,7 @@ mod tests {
         for (place, (key, title)) in builtins().enumerate() {
             let scenario = builtin(place).unwrap();
             assert_eq!(scenario.title, title, "{key}");
-            assert_eq!(place_of(&scenario), Some(place), "{key}");
+            assert_eq!(index_of(&scenario), Some(place), "{key}");
             assert!(player::Player::new(scenario).is_ok(), "{key}");
         }
     }

@@ -11,9 +11,9 @@ mod protocols;
 mod seeking;
 
 use crate::cue::Cues;
-use crate::frame::{Beside, Frame, Moment, Side};
+use crate::frame::{ComparedBranch, Frame, Moment, Side};
 use crate::race::{Choice, Lanes};
-use crate::speed::{Carry, Speed};
+use crate::speed::{Speed, TimeRemainder};
 use crate::ticks;
 use crate::timeline::Timeline;
 use easing::Easing;
@@ -26,7 +26,7 @@ use switchyard::ids::Seq;
 use switchyard::race::Refused;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::session::{Advanced, Rejected, Session, Watch, contrast};
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
 /// Events simulated between two looks at the clock.
@@ -41,14 +41,14 @@ pub struct Player {
     session: Rc<RefCell<Session>>,
     run: u32,
     /// Found once for each run: its rules read every task.
-    subject: Subject,
+    subject: PictureKind,
     notes: Notes,
     playing: bool,
     speed: Speed,
     easing: Easing,
     /// True when the timeline grows with what has happened.
     grows: bool,
-    carry: Carry,
+    carry: TimeRemainder,
     behind: bool,
     timeline: Timeline,
     /// True when time was stopped because a promise was broken.
@@ -83,7 +83,7 @@ impl Player {
     pub fn with(session: Session) -> Self {
         let speed = speed_for(session.scenario());
         let timeline = Timeline::new(session.edition());
-        let subject = Subject::of(session.scenario());
+        let subject = PictureKind::of(session.scenario());
         let session = Rc::new(RefCell::new(session));
         Self {
             session,
@@ -94,7 +94,7 @@ impl Player {
             speed,
             easing: Easing::default(),
             grows: false,
-            carry: Carry::default(),
+            carry: TimeRemainder::default(),
             behind: false,
             timeline,
             alarmed: false,
@@ -173,7 +173,7 @@ impl Player {
         // The run waits for its lanes, so that they are never shown at different times.
         if !self.catch_up(&mut enough) {
             self.behind = true;
-            self.carry = Carry::default();
+            self.carry = TimeRemainder::default();
             return;
         }
         let mut session = self.session.borrow_mut();
@@ -195,7 +195,7 @@ impl Player {
             }
             if enough() {
                 self.behind = true;
-                self.carry = Carry::default();
+                self.carry = TimeRemainder::default();
                 break;
             }
         }
@@ -235,7 +235,7 @@ impl Player {
     pub fn set_speed(&mut self, speed: Speed) {
         self.speed = speed;
         self.easing.overrule();
-        self.carry = Carry::default();
+        self.carry = TimeRemainder::default();
         self.behind = false;
     }
 
@@ -246,7 +246,7 @@ impl Player {
 
     /// Lets time slow down by itself around elections, or not; lets the timeline grow with what has happened, or show the
     /// whole run from the start; and looks for cues, or no longer.
-    pub fn attune(&mut self, eased: bool, grows: bool, presents: bool) {
+    pub fn set_easing(&mut self, eased: bool, grows: bool, presents: bool) {
         self.easing.wanted = eased;
         self.grows = grows;
         if presents != self.cues.is_some() {
@@ -351,7 +351,7 @@ impl Player {
             cues: self.cues.clone(),
             session: Rc::clone(&self.session),
         };
-        let beside = there.map(|(branch, edition, view)| Beside {
+        let beside = there.map(|(branch, edition, view)| ComparedBranch {
             frame: Frame(Rc::new(Moment { edition, branch, ..moment.beside(Side::There, view, self.beside.clone()) })),
             inputs: session.parting_inputs().cloned().unwrap_or_default(),
             parting: session.parting().cloned(),
@@ -369,9 +369,9 @@ fn speed_for(scenario: &Scenario) -> Speed {
     }
     if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {
         // A message of 10 ms can be read in a second, and followed in half of that.
-        match Subject::of(scenario) {
-            Subject::Paxos => return Speed::taking(Duration::from_millis(10), 1_000_000),
-            Subject::Logs if !scenario.logs.is_empty() => return Speed::taking(Duration::from_millis(10), 500_000),
+        match PictureKind::of(scenario) {
+            PictureKind::Paxos => return Speed::taking(Duration::from_millis(10), 1_000_000),
+            PictureKind::Logs if !scenario.logs.is_empty() => return Speed::taking(Duration::from_millis(10), 500_000),
             _ => {}
         }
     }

@@ -8,13 +8,13 @@ pub mod rivals;
 pub mod verdict;
 
 use crate::numbers::stamp;
-use crate::text::{Lang, Text, Told as _};
+use crate::text::{Lang, Text, TranslateError as _};
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
 use switchyard::script::{self, Fault, Role, Script, Slider};
 use switchyard::session::Session;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 
 /// The steps for which a new version is tried before it replaces the one that runs.
 const TRIAL_STEPS: u64 = 40_000;
@@ -45,13 +45,13 @@ pub fn sample(role: Role) -> (Scenario, Time) {
 }
 
 /// The role whose decisions the picture of a subject shows.
-pub fn role_of(subject: Subject) -> Option<Role> {
+pub fn role_of(subject: PictureKind) -> Option<Role> {
     Some(match subject {
-        Subject::Queue => Role::Queue,
-        Subject::Balance => Role::Balance,
-        Subject::Packing => Role::Place,
-        Subject::Requests => Role::Retry,
-        Subject::Autoscale => Role::Autoscaler,
+        PictureKind::Queue => Role::Queue,
+        PictureKind::Balance => Role::Balance,
+        PictureKind::Packing => Role::Place,
+        PictureKind::Requests => Role::Retry,
+        PictureKind::Autoscale => Role::Autoscaler,
         _ => return None,
     })
 }
@@ -104,7 +104,7 @@ pub fn trial(scenario: &Scenario) -> Option<Fault> {
 
 /// A fault as a sentence with its line.
 pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
-    let message = lang.told(&fault.sentence());
+    let message = lang.translate_error(&fault.sentence());
     if fault.line == 0 { message } else { lang.fill(Text::ScriptAtLine, &[&fault.line.to_string(), &message]) }
 }
 
@@ -128,7 +128,7 @@ mod tests {
                 let scripted = scenario.scripted(role, compiled(role, example.source, None).unwrap());
                 assert!(Session::new(scripted.clone()).is_ok(), "{}", example.key);
                 assert_eq!(trial(&scripted), None, "{}", example.key);
-                let roles = [role_in(example.source), scripted_role(&scripted), role_of(Subject::of(&scripted))];
+                let roles = [role_in(example.source), scripted_role(&scripted), role_of(PictureKind::of(&scripted))];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);
             }
         }

@@ -35,18 +35,18 @@ pub fn encode(mut link: Link, player: &Player) -> String {
 }
 
 /// A link that was opened.
-pub struct Followed {
+pub struct OpenedLink {
     /// The run, paused at its moment.
     pub player: Player,
     /// Where it did not come out as it was shared, and the engine that shared it.
     pub departed: Option<(Departure, String)>,
     /// What was shown of it.
-    pub shown: Shown,
+    pub shown: ViewRequest,
 }
 
 /// The view of a run that a link or the address of a figure asks for.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Shown {
+pub struct ViewRequest {
     /// The link's words about panel, selection and mode.
     pub words: BTreeMap<String, String>,
     /// The lanes of its race.
@@ -59,7 +59,7 @@ pub struct Shown {
 ///
 /// # Errors
 /// Why the link cannot be opened, in words.
-pub fn read(fragment: &str) -> Result<Followed, String> {
+pub fn read(fragment: &str) -> Result<OpenedLink, String> {
     let mut link = link::decode(fragment).map_err(|error| error.to_string())?;
     let words = std::mem::take(&mut link.view);
     let (lanes, mut sets) = (std::mem::take(&mut link.lanes), std::mem::take(&mut link.lane_sets).into_iter());
@@ -78,5 +78,5 @@ pub fn read(fragment: &str) -> Result<Followed, String> {
         player.set_speed(speed);
     }
     let departed = player.take_departure();
-    Ok(Followed { player, departed, shown: Shown { words, lanes, embed: None } })
+    Ok(OpenedLink { player, departed, shown: ViewRequest { words, lanes, embed: None } })
 }

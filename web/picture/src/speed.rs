@@ -104,7 +104,7 @@ impl Speed {
     }
 
     /// How much simulated time `elapsed` real time is. What is left of a microsecond stays in `carry`.
-    pub fn advance(self, elapsed: Duration, carry: &mut Carry) -> Duration {
+    pub fn advance(self, elapsed: Duration, carry: &mut TimeRemainder) -> Duration {
         let (num, den) = LADDER[self.0];
         let total = elapsed.0 * num * (1_000 / den) + carry.0;
         carry.0 = total % 1_000;
@@ -114,7 +114,7 @@ impl Speed {
 
 /// Thousandths of a microsecond that were not yet simulated: every denominator of the ladder divides a thousand.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Carry(u64);
+pub struct TimeRemainder(u64);
 
 #[cfg(test)]
 mod tests {
@@ -129,7 +129,7 @@ mod tests {
     #[test]
     fn fractions_are_carried_exactly() {
         for (rung, (num, den)) in LADDER.into_iter().enumerate() {
-            let (speed, mut carry) = (Speed::at(rung), Carry::default());
+            let (speed, mut carry) = (Speed::at(rung), TimeRemainder::default());
             // Sixty seconds in frames of 16,667 and 16,666 µs.
             let frames = (0..3_600).map(|n| Duration(if n % 3 == 2 { 16_666 } else { 16_667 }));
             let passed: Duration = frames.map(|frame| speed.advance(frame, &mut carry)).sum();

@@ -19,12 +19,12 @@ mod transcript;
 mod order;
 
 pub use order::{Data, Order};
-pub use switchyard_diagram::svg::Dress;
+pub use switchyard_diagram::svg::ColourScheme;
 pub use words::width_of;
 
 use crate::frame::Frame;
 use crate::layout::protocols::{headline, names};
-use crate::layout::ring::middle_said;
+use crate::layout::ring::centre_label;
 use crate::numbers::stamp;
 use crate::player::Player;
 use crate::subject::{Canvas, Picture};
@@ -32,7 +32,7 @@ use crate::text::{Lang, Text, scenario_title};
 use crate::wording;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard_diagram::svg::{Element, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Colour, Element, Style, SvgBuilder, TextStyle};
 use words::{fitted, wrapped};
 
 /// What a figure shows.
@@ -102,7 +102,7 @@ pub struct Request {
     /// In which language.
     pub lang: Lang,
     /// For which ground.
-    pub dress: Dress,
+    pub colour_scheme: ColourScheme,
     /// How wide it is, in CSS pixels; what is beyond [`WIDTHS`] is not taken.
     pub width: u32,
     /// How many frames a storyboard has, at most [`FRAMES_MAX`].
@@ -118,7 +118,7 @@ impl Default for Request {
         Self {
             kind: Kind::Stage,
             lang: Lang::En,
-            dress: Dress::Light,
+            colour_scheme: ColourScheme::Light,
             width: 960,
             frames: 6,
             caption: true,
@@ -137,7 +137,7 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     }
     let least = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTHS.start() };
     let width = f64::from(request.width.clamp(least, *WIDTHS.end()));
-    let (lang, mut pen) = (request.lang, Pen::new(request.dress));
+    let (lang, mut pen) = (request.lang, SvgBuilder::new(request.colour_scheme));
     let events = match request.kind {
         Kind::Storyboard => {
             let frames = request.frames.clamp(1, FRAMES_MAX);
@@ -145,7 +145,8 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
         }
         _ => Vec::new(),
     };
-    let title = format!("{} · {} · {}", title(&frame, lang), lang.say(request.kind.label()), stamp(frame.view.now));
+    let title =
+        format!("{} · {} · {}", title(&frame, lang), lang.translate(request.kind.label()), stamp(frame.view.now));
     let sentence = picture.map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).said);
     let told = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
@@ -161,19 +162,19 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     };
     for line in mistakes(&frame, lang).iter().flat_map(|said| wrapped(said, 13.0, width - 48.0, 3)) {
         bottom += 20.0;
-        pen.text(24.0, bottom, Type::new(13.0, Ink::Bad), &line);
+        pen.text(24.0, bottom, TextStyle::new(13.0, Colour::Bad), &line);
     }
     let link = request.link.as_deref().filter(|link| link.starts_with("https://") || link.starts_with("http://"));
     let below = match request.caption {
         true => caption(&mut pen, lang, &title, &sentence, link, bottom + 12.0, width),
         false => bottom,
     };
-    let ground = if matches!(request.kind, Kind::Stage | Kind::Subject) { Ink::Stage } else { Ink::Panel };
+    let ground = if matches!(request.kind, Kind::Stage | Kind::Subject) { Colour::Stage } else { Colour::Panel };
     pen.finish([width, (below + 16.0).ceil()], ground, lang.tag(), &title, &told)
 }
 
 /// Draws a picture within margins; returns where it ends.
-fn subject(pen: &mut Pen, picture: Picture, frame: &Frame, lang: Lang, width: f64) -> f64 {
+fn subject(pen: &mut SvgBuilder, picture: Picture, frame: &Frame, lang: Lang, width: f64) -> f64 {
     const MARGIN: f64 = 20.0;
     let canvas = Canvas::new(frame, lang, [width - 2.0 * MARGIN, (width * 0.42).max(460.0)]);
     let mut height = canvas.area.height;
@@ -198,7 +199,7 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
     let own = builtin::key_of(scenario).and_then(|key| scenario_title(lang, key));
     match own {
         Some(title) => title.to_owned(),
-        None if scenario.title.is_empty() => lang.say(Text::OwnScenario).to_owned(),
+        None if scenario.title.is_empty() => lang.translate(Text::OwnScenario).to_owned(),
         None => scenario.title.clone(),
     }
 }
@@ -207,7 +208,11 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
 fn mistakes(frame: &Frame, lang: Lang) -> Vec<String> {
     let lanes = if frame.protocols.is_empty() { std::slice::from_ref(frame) } else { &frame.protocols };
     let said = |(lane, name): (&Frame, String)| {
-        Some(format!("{name} · {} {}", lang.say(Text::RuleBroken), wording::vocabulary::mistake(&lane.view, lang)?))
+        Some(format!(
+            "{name} · {} {}",
+            lang.translate(Text::RuleBroken),
+            wording::vocabulary::mistake(&lane.view, lang)?
+        ))
     };
     lanes.iter().zip(names(lanes, lang)).filter_map(said).collect()
 }
@@ -220,26 +225,34 @@ fn sentence(frame: &Frame, lang: Lang) -> String {
     }
     let told = wording::narrate(frame, lang);
     // Without a workload, task counts mean nothing.
-    match middle_said(frame, lang) {
+    match centre_label(frame, lang) {
         Some([term, said, committed]) if !told.news && frame.view.classes.is_empty() => {
-            format!("{term} · {said} · {committed}{}", lang.say(Text::FullStop))
+            format!("{term} · {said} · {committed}{}", lang.translate(Text::FullStop))
         }
         _ => told.text,
     }
 }
 
 /// What stands below: what it is and when, what happens, and where to open it. Tells where it ends.
-fn caption(pen: &mut Pen, lang: Lang, title: &str, sentence: &str, link: Option<&str>, top: f64, width: f64) -> f64 {
+fn caption(
+    pen: &mut SvgBuilder,
+    lang: Lang,
+    title: &str,
+    sentence: &str,
+    link: Option<&str>,
+    top: f64,
+    width: f64,
+) -> f64 {
     const MARGIN: f64 = 24.0;
     let room = width - 2.0 * MARGIN;
-    pen.line([MARGIN, top, width - MARGIN, top], Look::line(Ink::Line, 1.0));
+    pen.line([MARGIN, top, width - MARGIN, top], Style::line(Colour::Line, 1.0));
     let mut y = top + 24.0;
     for line in wrapped(title, 14.0, room, 2) {
-        pen.text(MARGIN, y, Type::new(14.0, Ink::Text).bold(), &line);
+        pen.text(MARGIN, y, TextStyle::new(14.0, Colour::Text).bold(), &line);
         y += 20.0;
     }
     for line in wrapped(sentence, 13.0, room, 3) {
-        pen.text(MARGIN, y, Type::new(13.0, Ink::Soft), &line);
+        pen.text(MARGIN, y, TextStyle::new(13.0, Colour::Soft), &line);
         y += 18.0;
     }
     if let Some(link) = link {
@@ -247,7 +260,7 @@ fn caption(pen: &mut Pen, lang: Lang, title: &str, sentence: &str, link: Option<
         let shown = link.split(['#', '?']).next().unwrap_or_default();
         let shown = shown.split_once("://").map_or(shown, |(_, rest)| rest).trim_end_matches('/');
         let said = lang.fill(Text::FigureOpenIn, &[shown]);
-        pen.linked(link, |pen| pen.text(MARGIN, y, Type::new(12.0, Ink::Accent), &fitted(&said, 12.0, room)));
+        pen.linked(link, |pen| pen.text(MARGIN, y, TextStyle::new(12.0, Colour::Accent), &fitted(&said, 12.0, room)));
         y += 18.0;
     }
     y - 18.0

@@ -1,4 +1,4 @@
-//! A picture for each [`Subject`], with its caption, its description and its knob.
+//! A picture for each [`PictureKind`], with its caption, its description and its knob.
 //!
 //! A picture is a pure function of one [`Frame`]: it keeps nothing, so it rewinds with the run, and the page, the lecture, an embed
 //! and a still draw the same. The page draws it for every animation frame, so it looks at a bounded part of the run, and
@@ -24,23 +24,23 @@ mod detector;
 mod paxos;
 mod logs;
 
-pub use canvas::{Canvas, Touch};
+pub use canvas::{Canvas, ClickAction};
 pub use knob::{Choice, Knob};
 
 use crate::frame::Frame;
 use crate::text::Lang;
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use switchyard::scenario::Scenario;
-use switchyard::subject::Subject;
-use switchyard_diagram::svg::Pen;
+use switchyard::subject::PictureKind;
+use switchyard_diagram::svg::SvgBuilder;
 
 /// The picture of a subject.
 #[derive(Clone, Copy)]
 pub struct Picture {
     /// Draws within the canvas, and returns the height that it took: more than the canvas has only where less cannot be read.
-    pub draw: fn(&mut Pen, &Canvas) -> f64,
+    pub draw: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// What just happened to the subject; at the end of the run its result, with the number.
-    pub caption: fn(&Frame, Lang) -> Story,
+    pub caption: fn(&Frame, Lang) -> StageCaption,
     /// What is drawn, in sentences for a screen reader.
     pub describe: fn(&Frame, Lang) -> Vec<String>,
     /// The setting that matters most in a scenario.
@@ -50,22 +50,22 @@ pub struct Picture {
 impl Picture {
     /// The picture of a scenario; none where the whole cluster is its subject.
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        Self::of_subject(Subject::of(scenario))
+        Self::of_subject(PictureKind::of(scenario))
     }
 
     /// The same where the subject is known, as in a frame.
-    pub fn of_subject(subject: Subject) -> Option<Self> {
+    pub fn of_subject(subject: PictureKind) -> Option<Self> {
         Some(match subject {
-            Subject::Queue => queue::PICTURE,
-            Subject::Balance => balance::PICTURE,
-            Subject::Ring => ring::PICTURE,
-            Subject::Packing => packing::PICTURE,
-            Subject::Job => job::PICTURE,
-            Subject::Autoscale => autoscale::PICTURE,
-            Subject::Requests => requests::PICTURE,
-            Subject::Detector => detector::PICTURE,
-            Subject::Paxos => paxos::PICTURE,
-            Subject::Logs => logs::PICTURE,
+            PictureKind::Queue => queue::PICTURE,
+            PictureKind::Balance => balance::PICTURE,
+            PictureKind::Ring => ring::PICTURE,
+            PictureKind::Packing => packing::PICTURE,
+            PictureKind::Job => job::PICTURE,
+            PictureKind::Autoscale => autoscale::PICTURE,
+            PictureKind::Requests => requests::PICTURE,
+            PictureKind::Detector => detector::PICTURE,
+            PictureKind::Paxos => paxos::PICTURE,
+            PictureKind::Logs => logs::PICTURE,
             _ => return None,
         })
     }

@@ -1,7 +1,7 @@
 //! Every word on the page, in English and Simplified Chinese.
 //!
 //! One table, [`page`], holds a line for each string; [`policy`] gives the Chinese names of what the core's tables name
-//! in English, [`glossary`] the meaning of labels, [`class`] the names of classes in built-in scenarios, and [`trouble`]
+//! in English, [`glossary`] the meaning of labels, [`class`] the names of classes in built-in scenarios, and [`errors`]
 //! the core's errors. Placeholders are `{0}`, `{1}`, so that each language puts them where its grammar wants them. What a
 //! person wrote (names of nodes, tasks, scenarios) is shown as it is.
 
@@ -24,13 +24,14 @@ mod progress;
 mod protocol;
 mod scenario;
 mod script;
-mod trouble;
+mod errors;
 pub mod pseudo;
 
 use switchyard_diagram::Template;
 pub(crate) use switchyard_diagram::filled;
 
 pub use class::class_name;
+pub use errors::TranslateError;
 pub use glossary::meaning;
 pub use headline::scenario_headline;
 pub use page::Text;
@@ -40,7 +41,6 @@ pub use protocol::{phrase, reason_sentence};
 pub use scenario::{GROUPS, scenario_group, scenario_summary, scenario_title};
 pub use script::{example_title, name_help};
 pub use switchyard_diagram::Language as Lang;
-pub use trouble::Told;
 
 impl Template for Text {
     fn words(self, lang: Lang) -> &'static str {

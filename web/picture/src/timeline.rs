@@ -41,7 +41,7 @@ pub struct Timeline {
     /// The width of a bucket in microseconds. Invariant: a power of two.
     width: u64,
     counts: Vec<u32>,
-    notable: Vec<Notable>,
+    notable: Vec<TimelineMark>,
     term_history: TermHistory,
     /// The class of each of the first tasks, and when it arrives.
     arrivals: Vec<(ClassId, Time)>,
@@ -49,7 +49,7 @@ pub struct Timeline {
 
 /// An event worth a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Notable {
+pub struct TimelineMark {
     /// When.
     pub at: Time,
     /// Its number in the trace.
@@ -87,12 +87,12 @@ impl Timeline {
     }
 
     /// What went wrong or was changed, in order.
-    pub fn notable(&self) -> &[Notable] {
+    pub fn notable(&self) -> &[TimelineMark] {
         &self.notable
     }
 
     /// The last mark before an event.
-    pub fn last_before(&self, next: Seq) -> Option<&Notable> {
+    pub fn last_before(&self, next: Seq) -> Option<&TimelineMark> {
         self.notable.iter().rev().find(|notable| notable.seq < next)
     }
 
@@ -152,7 +152,7 @@ impl Timeline {
             self.arrivals.push((class, event.at));
         }
         if let Some(mark) = mark_of(&event.kind).filter(|_| self.notable.len() < MARKS) {
-            self.notable.push(Notable { at: event.at, seq: event.seq, mark, node: node_of(event) });
+            self.notable.push(TimelineMark { at: event.at, seq: event.seq, mark, node: node_of(event) });
         }
     }
 }

@@ -71,10 +71,10 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             fill(text, &[&task(t), &length(turnaround)])
         }
         EventKind::TaskRequeued { task: t, attempt, reason } => {
-            fill(Text::EvRequeued, &[&task(t), &attempt.to_string(), lang.say(requeue_text(reason))])
+            fill(Text::EvRequeued, &[&task(t), &attempt.to_string(), lang.translate(requeue_text(reason))])
         }
         EventKind::TaskRejected { task: t, reason } => {
-            fill(Text::EvRejected, &[&task(t), lang.say(reject_text(reason))])
+            fill(Text::EvRejected, &[&task(t), lang.translate(reject_text(reason))])
         }
         EventKind::Fenced { node: n, attempt, current, what, .. } => {
             fill(Text::EvFenced, &[message_name(lang, what), &node(n), &attempt.to_string(), &current.to_string()])
@@ -98,12 +98,12 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
                 DropReason::Full => Text::DropFull,
                 DropReason::Duplicate => Text::DropDuplicate,
             };
-            fill(Text::EvDropped, &[message_name(lang, what), lang.say(reason)])
+            fill(Text::EvDropped, &[message_name(lang, what), lang.translate(reason)])
         }
         EventKind::PolicyChanged { family, index } => fill(Text::EvPolicy, &[policy_at(lang, family, index)]),
-        EventKind::NetworkCut { ways: 1 } => lang.say(Text::EvNetworkCutOne).to_owned(),
+        EventKind::NetworkCut { ways: 1 } => lang.translate(Text::EvNetworkCutOne).to_owned(),
         EventKind::NetworkCut { ways } => fill(Text::EvNetworkCut, &[&ways.to_string()]),
-        EventKind::NetworkHealed => lang.say(Text::EvNetworkHealed).to_owned(),
+        EventKind::NetworkHealed => lang.translate(Text::EvNetworkHealed).to_owned(),
         EventKind::LinkImpaired { to } => {
             fill(Text::EvImpaired, &[&site(frame, lang, event.site), &site(frame, lang, to)])
         }
@@ -165,7 +165,7 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
         EventKind::ReadAnswered { index, .. } => lang.fill(Text::EvRead, &[&name, &index.to_string()]),
         EventKind::ReadRefused { .. } => lang.fill(Text::EvReadRefused, &[&name]),
         EventKind::Broken { violation } => {
-            let promise = lang.say(promise_text(violation.invariant));
+            let promise = lang.translate(promise_text(violation.invariant));
             lang.fill(Text::EvBroken, &[promise, &breach(frame, lang, &violation)])
         }
         ref other => node_sentence(frame, lang, other),
@@ -208,7 +208,7 @@ pub struct Narration {
 
 /// What is told below the stage: what happened, and what that means or how things are since.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Story {
+pub struct StageCaption {
     /// What happened.
     pub said: String,
     /// What stands below it, in smaller type.
@@ -243,7 +243,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     if view.next == Seq(0) {
         // A caption stays until it can have been read, so this one is still true when things have begun to happen.
         return calm(match view.control.len() {
-            2.. => lang.say(Text::NarrateStartVacant).to_owned(),
+            2.. => lang.translate(Text::NarrateStartVacant).to_owned(),
             _ => lang.count(view.workers.len() as u64, Text::NarrateStartOne, Text::NarrateStart),
         });
     }
@@ -281,7 +281,7 @@ pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
     if COMMON.iter().any(|word| text.starts_with(word)) {
         text[..1].make_ascii_uppercase();
     }
-    text + lang.say(Text::FullStop)
+    text + lang.translate(Text::FullStop)
 }
 
 /// The event as news: for a lost node, how many tasks went back because of it; else the event's own sentence.
@@ -302,9 +302,9 @@ pub fn news(frame: &Frame, lang: Lang, event: &Event) -> String {
 pub fn site(frame: &Frame, lang: Lang, site: Site) -> String {
     match site {
         Site::Client(class) => lang.fill(Text::SiteClient, &[&frame.class_name(lang, class)]),
-        Site::Gateway => lang.say(Text::SiteGateway).to_owned(),
+        Site::Gateway => lang.translate(Text::SiteGateway).to_owned(),
         Site::Control(id) => {
-            frame.replica(id).map_or_else(|| lang.say(Text::SiteControl).to_owned(), |node| node.name.clone())
+            frame.replica(id).map_or_else(|| lang.translate(Text::SiteControl).to_owned(), |node| node.name.clone())
         }
         Site::Worker(node) => frame.node_name(node),
     }
@@ -323,7 +323,7 @@ pub fn policy_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
 
 /// What a message is called.
 pub fn message_name(lang: Lang, what: MessageKind) -> &'static str {
-    lang.say(match what {
+    lang.translate(match what {
         MessageKind::Resilience(message) => incident::message_text(message),
         MessageKind::Repair(RepairMessage::RepairRequest) => Text::MsgRepairRequest,
         MessageKind::Repair(RepairMessage::RepairReply) => Text::MsgRepairReply,

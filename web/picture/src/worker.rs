@@ -1,6 +1,6 @@
 //! The messages between the playground and its background worker.
 //!
-//! A [`Job`] and [`News`] are JSON texts, which the core reads anyway. A [`Request`] is the first item of an array, and its files
+//! A [`Job`] and [`WorkerMessage`] are JSON texts, which the core reads anyway. A [`Request`] is the first item of an array, and its files
 //! follow. Its answer and all that is written come back in an array too: they may be longer than the core's texts.
 
 pub mod cluster;
@@ -31,7 +31,7 @@ pub enum Job {
     },
     /// Something that leaves the page as a file.
     Write(Order),
-    /// The frames of a clip, each told as [`News::Written`].
+    /// The frames of a clip, each told as [`WorkerMessage::Written`].
     Frames {
         /// The figure.
         order: Order,
@@ -51,7 +51,7 @@ pub enum Request {
 
 /// What the worker tells.
 #[derive(Serialize, Deserialize)]
-pub enum News {
+pub enum WorkerMessage {
     /// It is there, and takes a job.
     Ready,
     /// So much is done, 0 to 1.

@@ -10,10 +10,10 @@ use std::path::PathBuf;
 use switchyard::clock::Time;
 use switchyard::session::Session;
 use switchyard::{builtin, link};
-use switchyard_picture::embed::Wanted;
+use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::offline::{self, Offline};
 use switchyard_picture::player::Player;
-use switchyard_picture::still::{self, Dress, FRAMES_MAX, Kind, Request, WIDTHS};
+use switchyard_picture::still::{self, ColourScheme, FRAMES_MAX, Kind, Request, WIDTHS};
 use switchyard_picture::text::Lang;
 use switchyard_picture::theme::Theme;
 use switchyard_picture::views::Embed;
@@ -32,7 +32,7 @@ pub struct Options {
     #[arg(long, default_value = "en", value_parser = PossibleValuesParser::new(["en", "zh"]))]
     language: String,
     /// For which ground
-    #[arg(long, default_value = "light", value_parser = PossibleValuesParser::new(Dress::ALL.map(Dress::key)))]
+    #[arg(long, default_value = "light", value_parser = PossibleValuesParser::new(ColourScheme::ALL.map(ColourScheme::key)))]
     theme: String,
     /// Its width in CSS pixels
     #[arg(long, default_value_t = 960, value_parser = width)]
@@ -88,8 +88,8 @@ pub fn figure(options: &Options) -> Result<()> {
         None => bail!("{} does not say when it ends: give a moment with --at", options.source),
     };
     let view = Kind::ALL.into_iter().find(|kind| kind.key() == options.view);
-    let theme = Dress::ALL.into_iter().find(|dress| dress.key() == options.theme);
-    let (Some(kind), Some(dress)) = (view, theme) else { return Err(anyhow!("no such view or theme")) };
+    let theme = ColourScheme::ALL.into_iter().find(|colour_scheme| colour_scheme.key() == options.theme);
+    let (Some(kind), Some(colour_scheme)) = (view, theme) else { return Err(anyhow!("no such view or theme")) };
     let mut player = Player::with(session);
     let link = options.page.as_deref().map(|page| {
         player.seek(at);
@@ -101,7 +101,7 @@ pub fn figure(options: &Options) -> Result<()> {
     let request = Request {
         kind,
         lang: Lang::of_tag(&options.language),
-        dress,
+        colour_scheme,
         width: options.width,
         frames: options.frames,
         caption: !options.no_caption,
@@ -131,13 +131,13 @@ fn alone(options: &Options, player: &mut Player, at: Time, request: &Request, sv
         Some(key) => key.to_owned(),
         None => link::encode(session.scenario(), session.inputs(), session.now(), Some(hash)),
     };
-    let wanted = Wanted {
+    let wanted = EmbedOptions {
         embed: Embed::of(request.kind),
         scenario,
         exercise: None,
         at: known.map(|_| session.now()),
         autoplay: false,
-        theme: (request.dress == Dress::Dark).then_some(Theme::Dark),
+        theme: (request.colour_scheme == ColourScheme::Dark).then_some(Theme::Dark),
         lang: Some(request.lang),
     };
     let page = options.page.as_deref().unwrap_or_default();

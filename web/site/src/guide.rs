@@ -112,10 +112,10 @@ fn keys(lang: Lang) -> String {
     let groups = [(Group::Time, Text::GroupTime), (Group::Node, Text::GroupNodes), (Group::Page, Text::GroupPage)];
     let mut out = format!("| {} | {} |\n| --- | --- |\n", head[0], head[1]);
     for (group, name) in groups {
-        out += &format!("| **{}** | |\n", lang.say(name));
+        out += &format!("| **{}** | |\n", lang.translate(name));
         for action in ACTIONS.iter().filter(|action| action.group == group && !action.keys.is_empty()) {
             let keys: Vec<_> = action.keys.iter().map(|key| format!("<kbd>{}</kbd>", escaped(&shown(key)))).collect();
-            out += &format!("| {} | {} |\n", keys.join(" "), lang.say(action.label));
+            out += &format!("| {} | {} |\n", keys.join(" "), lang.translate(action.label));
         }
     }
     out

@@ -1,6 +1,6 @@
 //! Commands as the breadcrumbs of a crash report.
 
-use crate::state::{Command, Subject};
+use crate::state::{Command, Selected};
 use switchyard::scenario::Input;
 
 /// What the crash box says was done, in a few words: no texts, no files.
@@ -11,56 +11,58 @@ pub fn describe(command: &Command) -> String {
         Command::Step => "step",
         Command::StepBack => "step back",
         Command::Seek(to) => return format!("seek {to}"),
-        Command::Visit(seq) | Command::Walk(seq) => return format!("visit {seq}"),
-        Command::Pace(speed) => return format!("speed {}", speed.label()),
-        Command::Switch(branch) => return format!("branch {}", branch.0),
-        Command::Act(input) => return describe_input(input),
+        Command::ExplainEvent(seq) | Command::VisitCause(seq) => return format!("visit {seq}"),
+        Command::SetSpeed(speed) => return format!("speed {}", speed.label()),
+        Command::SwitchBranch(branch) => return format!("branch {}", branch.0),
+        Command::ApplyInput(input) => return describe_input(input),
         Command::Undo => "undo",
         Command::Redo => "redo",
-        Command::Fork | Command::Rename(..) | Command::Delete(_) | Command::Compare(_) => "change the branches",
+        Command::Fork | Command::RenameBranch(..) | Command::DeleteBranch(_) | Command::Compare(_) => {
+            "change the branches"
+        }
         Command::Jump(kind, way) => return format!("jump {way:?} to {}", kind.name()),
-        Command::StopWhen(_) | Command::Unstop(_) => "change the stops",
-        Command::Look(Subject::Replica(node)) => return format!("look at {node}"),
-        Command::Look(Subject::Worker(node)) => return format!("look at {node}"),
-        Command::Look(Subject::Task(task)) => return format!("look at {task}"),
-        Command::Look(Subject::Service(service)) => return format!("look at {service}"),
-        Command::Look(Subject::Container(container)) => return format!("look at {container}"),
-        Command::Look(_) => "look",
-        Command::Show(tab) => tab.key(),
-        Command::Builtin(place) => return format!("built-in scenario {place}"),
-        Command::Scale(workers) => return format!("{workers} workers"),
-        Command::Apply(text) => return format!("apply {} bytes", text.len()),
-        Command::Open(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
-        Command::Knob(place) => return format!("knob {place}"),
-        Command::Picture(_) => "picture",
+        Command::StopWhen(_) | Command::RemoveStop(_) => "change the stops",
+        Command::Select(Selected::Replica(node)) => return format!("look at {node}"),
+        Command::Select(Selected::Worker(node)) => return format!("look at {node}"),
+        Command::Select(Selected::Task(task)) => return format!("look at {task}"),
+        Command::Select(Selected::Service(service)) => return format!("look at {service}"),
+        Command::Select(Selected::Container(container)) => return format!("look at {container}"),
+        Command::Select(_) => "look",
+        Command::ShowPanel(tab) => tab.key(),
+        Command::OpenBuiltin(place) => return format!("built-in scenario {place}"),
+        Command::OpenScaled(workers) => return format!("{workers} workers"),
+        Command::OpenText(text) => return format!("apply {} bytes", text.len()),
+        Command::OpenFile(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
+        Command::SetKnob(place) => return format!("knob {place}"),
+        Command::ShowPicture(_) => "picture",
         Command::Share => "share",
-        Command::Lay(_) => "sheet",
-        Command::Race(_) | Command::RaceTruth | Command::Watch(_) | Command::Lanes(_) => "race",
+        Command::ToggleDialog(_) | Command::CloseDialog => "dialog",
+        Command::Race(_) | Command::RaceTruth | Command::ShowRaceTab(_) | Command::Lanes(_) => "race",
         Command::Sweep(_) => "sweep",
         Command::Jobs(_) => "jobs",
         Command::Columns(_) => "columns",
         Command::Script(_) => "script",
         Command::Cluster(_) => "cluster",
         Command::Present(_) => "present",
-        Command::Keep(_) => "keep",
+        Command::Saved(_) => "keep",
         Command::Begin(..)
-        | Command::Aim(_)
-        | Command::Hold(_)
-        | Command::Pin(_)
-        | Command::Divide(_)
-        | Command::Turn(_)
-        | Command::Unread(..)
+        | Command::SetJumpTarget(_)
+        | Command::Focus(_)
+        | Command::PinPanel(_)
+        | Command::SetLayout(_)
+        | Command::ShowPane(_)
+        | Command::ReadFailed(..)
         | Command::Reset
-        | Command::Outside(_)
-        | Command::Shared(_)
-        | Command::Translate
-        | Command::Dress(_)
-        | Command::Browse
-        | Command::Dismiss
-        | Command::Tell(_)
-        | Command::Forget
-        | Command::Hover(_)
-        | Command::Find
+        | Command::LinkToPlayground(_)
+        | Command::LinkCopied(_)
+        | Command::SwitchLanguage
+        | Command::SetTheme(_)
+        | Command::BrowseFiles
+        | Command::DismissBanner
+        | Command::ShowNote(_)
+        | Command::HideNote
+        | Command::DragFile(_)
+        | Command::FocusFilter
         | Command::Back
         | Command::Database(_) => "page",
     };

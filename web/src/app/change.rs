@@ -8,20 +8,20 @@ use crate::state::exercise::Task;
 use crate::state::jobs::{Jobs, JobsRequest};
 use crate::state::offer::Offer;
 use crate::state::present::PresentRequest;
-use crate::state::script::Writing;
+use crate::state::script::EditorState;
 use crate::state::share::{self, Shared};
-use crate::state::{Banner, Command, Layout, Pane, Sheet, Subject, Ui, about};
+use crate::state::{Banner, Command, Dialog, Layout, Pane, Selected, Ui, about};
 use crate::{address, browser, crash_box};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::{cost, link};
-use switchyard_picture::library::{self, Refusal, describe_refusal};
+use switchyard_picture::library::{self, OpenError, describe_refusal};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::LONGEST;
-use switchyard_picture::text::{Text, Told as _};
+use switchyard_picture::text::{Text, TranslateError as _};
 use switchyard_picture::theme::Theme;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Context;
@@ -49,7 +49,7 @@ pub fn first_run(ui: &mut Ui) -> Player {
     {
         return player;
     }
-    let named = address::scenario().and_then(|key| place_of(&key));
+    let named = address::scenario().and_then(|key| index_of(&key));
     if let Some(key) = address::role()
         && !link::is_link(&fragment)
         && let Some(player) = script::first(ui, &key, named.and_then(library::builtin))
@@ -64,8 +64,8 @@ pub fn first_run(ui: &mut Ui) -> Player {
         match share::follow(&fragment) {
             Ok(shared) => return taken(ui, shared),
             Err(detail) => {
-                let detail = ui.lang.told(&detail);
-                ui.banner = Some(Banner::error(ui.lang.say(Text::LinkFailed).to_owned(), detail));
+                let detail = ui.lang.translate_error(&detail);
+                ui.banner = Some(Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
             }
         }
     }
@@ -83,20 +83,21 @@ pub fn first_run(ui: &mut Ui) -> Player {
 }
 
 /// The place of the built-in scenario with this key.
-fn place_of(key: &str) -> Option<usize> {
+fn index_of(key: &str) -> Option<usize> {
     library::builtins().position(|(known, _)| known == key)
 }
 
 /// The run of an exercise, at its start; `None` and a banner when the key or the link names none.
 fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
-    let opened = Task::parse(key)
-        .map_err(|detail| Banner::error(ui.lang.say(Text::LinkFailed).to_owned(), ui.lang.told(&detail)));
+    let opened = Task::parse(key).map_err(|detail| {
+        Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), ui.lang.translate_error(&detail))
+    });
     let task = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
     let mut player = Player::new(task.scenario().clone()).ok()?;
     player.seek(task.assignment.file().at);
     player.set_playing(false);
     ui.tab = panel::fitting(ui.tab, &player.session().borrow());
-    ui.writing = Writing::of(task.scenario(), Some(&task));
+    ui.writing = EditorState::of(task.scenario(), Some(&task));
     ui.task = Some(Rc::new(task));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
@@ -107,7 +108,7 @@ fn taken(ui: &mut Ui, shared: Shared) -> Player {
     let banner = shared.banner(ui.lang);
     let (builtin, scale) = known(&shared.player);
     let task = Task::of_scenario(shared.player.session().borrow().scenario(), ui.task.as_deref()).map(Rc::new);
-    let writing = Writing::of(shared.player.session().borrow().scenario(), task.as_deref());
+    let writing = EditorState::of(shared.player.session().borrow().scenario(), task.as_deref());
     let Ui { lang, theme, layout, .. } = *ui;
     *ui = Ui { builtin, scale, lang, theme, layout, banner, task, writing, ..shared.shown };
     crash_box::remember_seed(shared.player.session().borrow().scenario().seed);
@@ -128,41 +129,41 @@ impl App {
             Command::Step => _ = self.player.step(),
             Command::StepBack => _ = self.player.step_back(),
             Command::Seek(to) => self.player.seek(to),
-            Command::Visit(seq) => self.ask_why(seq),
-            Command::Walk(seq) => self.visit(seq),
-            Command::Pace(speed) => self.player.set_speed(speed),
-            Command::Act(input) => self.act(cx, input),
+            Command::ExplainEvent(seq) => self.ask_why(seq),
+            Command::VisitCause(seq) => self.visit(seq),
+            Command::SetSpeed(speed) => self.player.set_speed(speed),
+            Command::ApplyInput(input) => self.act(cx, input),
 
-            Command::Switch(branch) => self.switch(branch),
+            Command::SwitchBranch(branch) => self.switch(branch),
             Command::Undo => self.turn_back(cx, false),
             Command::Redo => self.turn_back(cx, true),
             Command::Fork => self.fork(),
-            Command::Rename(branch, name) => self.rename(branch, &name),
-            Command::Delete(branch) => self.delete(branch),
+            Command::RenameBranch(branch, name) => self.rename(branch, &name),
+            Command::DeleteBranch(branch) => self.delete(branch),
             Command::Compare(branch) => self.compare(branch),
             Command::Jump(kind, direction) => self.jump(cx, kind, direction),
-            Command::Aim(kind) => self.ui_mut().aim = kind,
+            Command::SetJumpTarget(kind) => self.ui_mut().aim = kind,
             Command::StopWhen(sentence) => self.stop_when(sentence),
-            Command::Unstop(place) => self.player.forget_stop(place),
+            Command::RemoveStop(place) => self.player.forget_stop(place),
 
-            Command::Builtin(place) => self.choose(place),
-            Command::Scale(workers) => self.begin_scaled(workers),
+            Command::OpenBuiltin(place) => self.choose(place),
+            Command::OpenScaled(workers) => self.begin_scaled(workers),
             Command::Begin(scenario, at) => self.begin_at(*scenario, at),
-            Command::Apply(text) => self.apply(&text),
-            Command::Browse => browser::click("open-file"),
-            Command::Open(name, bytes) => self.open(cx, name, bytes),
+            Command::OpenText(text) => self.apply(&text),
+            Command::BrowseFiles => browser::click("open-file"),
+            Command::OpenFile(name, bytes) => self.open(cx, name, bytes),
             Command::Columns(request) => self.change_columns(cx, request),
-            Command::Unread(name, detail) => self.refuse_file(&name, &detail),
+            Command::ReadFailed(name, detail) => self.refuse_file(&name, &detail),
             Command::Reset => self.begin_again(),
-            Command::Keep(request) => self.change_kept(cx, request),
+            Command::Saved(request) => self.change_kept(cx, request),
             Command::Database(request) => self.change_database(cx, request),
 
-            Command::Share if self.ui.cluster.is_some() => self.ui_mut().sheet = Sheet::Cluster,
+            Command::Share if self.ui.cluster.is_some() => self.ui_mut().dialog = Dialog::Cluster,
             Command::Share => self.share(),
-            Command::Shared(true) => self.say(cx, self.ui.lang.say(Text::Copied).to_owned()),
-            Command::Shared(false) => self.say(cx, self.ui.lang.say(Text::CopyFailed).to_owned()),
+            Command::LinkCopied(true) => self.show_note(cx, self.ui.lang.translate(Text::Copied).to_owned()),
+            Command::LinkCopied(false) => self.show_note(cx, self.ui.lang.translate(Text::CopyFailed).to_owned()),
             // A well-formed name, which is all that the browser objects to.
-            Command::Outside(link) => _ = link.set_attribute("href", &self.outside()),
+            Command::LinkToPlayground(link) => _ = link.set_attribute("href", &self.outside()),
 
             Command::Cluster(dump) => self.change_cluster(cx, dump),
             Command::Jobs(request) => self.change_jobs(cx, request),
@@ -170,26 +171,29 @@ impl App {
             Command::Present(request) => self.change_present(cx, request),
             Command::Race(open) => self.open_race(open),
             Command::RaceTruth => self.race_truth(),
-            Command::Watch(tab) => self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab),
+            Command::ShowRaceTab(tab) => self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab),
             Command::Lanes(request) => self.change_lanes(request),
             Command::Sweep(request) => self.change_sweep(cx, request),
 
-            Command::Look(subject) => look(self.ui_mut(), subject),
-            Command::Picture(shown) => self.ui_mut().picture = Some(shown),
-            Command::Knob(place) => self.turn_knob(place),
-            Command::Hold(subject) => self.ui_mut().hold(subject),
-            Command::Show(tab) => self.ui_mut().show(tab),
-            Command::Pin(pinned) => self.divide(Layout { pinned, ..self.ui.layout }),
-            Command::Divide(layout) => self.divide(layout),
-            Command::Turn(pane) => self.ui_mut().pane = pane,
-            Command::Lay(sheet) => self.ui_mut().sheet = if self.ui.sheet == sheet { Sheet::None } else { sheet },
-            Command::Translate => self.translate(),
-            Command::Dress(theme) => self.choose_theme(theme),
-            Command::Dismiss => self.ui_mut().banner = None,
-            Command::Tell(said) => self.say(cx, said.to_owned()),
-            Command::Forget => self.ui_mut().note = None,
-            Command::Hover(dropping) => self.ui_mut().dropping = dropping,
-            Command::Find => find(self.ui_mut()),
+            Command::Select(subject) => look(self.ui_mut(), subject),
+            Command::ShowPicture(shown) => self.ui_mut().picture = Some(shown),
+            Command::SetKnob(place) => self.turn_knob(place),
+            Command::Focus(subject) => self.ui_mut().hold(subject),
+            Command::ShowPanel(tab) => self.ui_mut().show(tab),
+            Command::PinPanel(pinned) => self.divide(Layout { pinned, ..self.ui.layout }),
+            Command::SetLayout(layout) => self.divide(layout),
+            Command::ShowPane(pane) => self.ui_mut().pane = pane,
+            Command::ToggleDialog(dialog) => {
+                self.ui_mut().dialog = if self.ui.dialog == dialog { Dialog::None } else { dialog }
+            }
+            Command::CloseDialog => self.ui_mut().dialog = Dialog::None,
+            Command::SwitchLanguage => self.switch_language(),
+            Command::SetTheme(theme) => self.choose_theme(theme),
+            Command::DismissBanner => self.ui_mut().banner = None,
+            Command::ShowNote(said) => self.show_note(cx, said.to_owned()),
+            Command::HideNote => self.ui_mut().note = None,
+            Command::DragFile(dropping) => self.ui_mut().dropping = dropping,
+            Command::FocusFilter => find(self.ui_mut()),
             Command::Back => self.back(cx),
         }
         self.address_later(cx);
@@ -201,7 +205,7 @@ impl App {
         if self.frame.at_end() && input.sets_policy() && self.ui.task.is_none() {
             self.player.seek(Time::ZERO);
             self.player.set_playing(true);
-            self.say(cx, self.ui.lang.say(Text::RunAgain).to_owned());
+            self.show_note(cx, self.ui.lang.translate(Text::RunAgain).to_owned());
         }
         match self.player.act(input) {
             Ok(_) => _ = self.race_again(),
@@ -227,7 +231,7 @@ impl App {
     }
 
     fn begin_at(&mut self, scenario: Scenario, at: Option<Time>) {
-        self.ui_mut().sheet = Sheet::None;
+        self.ui_mut().dialog = Dialog::None;
         if self.begin(Ok(scenario), "")
             && let Some(at) = at
         {
@@ -239,7 +243,7 @@ impl App {
     fn apply(&mut self, text: &str) {
         if self.begin(library::parse(text), "") {
             self.touch();
-            self.ui_mut().sheet = Sheet::None;
+            self.ui_mut().dialog = Dialog::None;
         }
     }
 
@@ -248,22 +252,22 @@ impl App {
         layout.remember();
     }
 
-    fn translate(&mut self) {
+    fn switch_language(&mut self) {
         self.ui_mut().lang = self.ui.lang.other();
         browser::store("lang", self.ui.lang.tag());
-        self.dress();
+        self.apply_theme();
     }
 
     fn choose_theme(&mut self, theme: Theme) {
         self.ui_mut().theme = theme;
         browser::store("theme", theme.key());
-        self.dress();
+        self.apply_theme();
     }
 
     /// Closes what lies on top; at last, looks at the whole system.
     fn back(&mut self, cx: &Context<Self>) {
         match () {
-            () if self.ui.sheet != Sheet::None => self.ui_mut().sheet = Sheet::None,
+            () if self.ui.dialog != Dialog::None => self.ui_mut().dialog = Dialog::None,
             () if self.ui.banner.is_some() => self.ui_mut().banner = None,
             () if self.ui.present.is_some() => self.change_present(cx, PresentRequest::End),
             () if self.frame.beside.is_some() => self.player.compare(None),
@@ -271,7 +275,7 @@ impl App {
             () if self.ui.jobs.is_some() => self.change_jobs(cx, JobsRequest::Close),
             () => {
                 let ui = self.ui_mut();
-                look(ui, Subject::System);
+                look(ui, Selected::System);
                 ui.pane = Pane::Stage;
             }
         }
@@ -283,16 +287,16 @@ impl App {
     }
 
     /// Shows a note for a short while.
-    pub(super) fn say(&mut self, cx: &Context<Self>, note: String) {
+    pub(super) fn show_note(&mut self, cx: &Context<Self>, note: String) {
         self.ui_mut().note = Some(note);
         let link = cx.link().clone();
-        self.forget = Some(Timeout::new(NOTE_MS, move || link.send_message(Msg::Command(Box::new(Command::Forget)))));
+        self.forget = Some(Timeout::new(NOTE_MS, move || link.send_message(Msg::Command(Box::new(Command::HideNote)))));
     }
 
     /// Begins another scenario, or says why not. True when it began.
-    pub(super) fn begin(&mut self, scenario: Result<Scenario, Refusal>, name: &str) -> bool {
+    pub(super) fn begin(&mut self, scenario: Result<Scenario, OpenError>, name: &str) -> bool {
         let lang = self.ui.lang;
-        let begun = scenario.and_then(|scenario| self.player.load(scenario).map_err(Refusal::from));
+        let begun = scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
         match begun {
             Ok(()) => {
                 self.let_go();
@@ -301,7 +305,7 @@ impl App {
             }
             Err(refusal) => {
                 let title =
-                    lang.fill(Text::FileFailed, &[if name.is_empty() { lang.say(Text::Scenario) } else { name }]);
+                    lang.fill(Text::FileFailed, &[if name.is_empty() { lang.translate(Text::Scenario) } else { name }]);
                 let field = if refusal.is_field { refusal.path.clone() } else { String::new() };
                 self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_refusal(lang, &refusal)) });
                 false
@@ -315,12 +319,12 @@ impl App {
         let (builtin, scale) = known(&self.player);
         let tab = panel::fitting(self.ui.tab, &self.player.session().borrow());
         let task = Task::of_scenario(self.player.session().borrow().scenario(), self.ui.task.as_deref()).map(Rc::new);
-        let writing = Writing::of(self.player.session().borrow().scenario(), task.as_deref());
+        let writing = EditorState::of(self.player.session().borrow().scenario(), task.as_deref());
         let ui = self.ui_mut();
         (ui.task, ui.writing) = (task, writing);
         ui.tab = tab;
         (ui.builtin, ui.scale) = (builtin, scale);
-        ui.subject = Subject::System;
+        ui.subject = Selected::System;
         ui.held = [None; 2];
         (ui.picture, ui.turned) = (None, None);
         (ui.jobs, ui.cluster) = (None, None);
@@ -342,9 +346,9 @@ impl App {
         let emit = self.emit.clone();
         match browser::copy(&address::link(&fragment)) {
             Some(written) => {
-                spawn_local(async move { emit.emit(Command::Shared(JsFuture::from(written).await.is_ok())) })
+                spawn_local(async move { emit.emit(Command::LinkCopied(JsFuture::from(written).await.is_ok())) })
             }
-            None => emit.emit(Command::Shared(false)),
+            None => emit.emit(Command::LinkCopied(false)),
         }
     }
 
@@ -374,10 +378,10 @@ impl App {
         let fragment = address::fragment();
         // What was about to be written is older than this.
         self.address = None;
-        let was_named = place_of(&std::mem::replace(&mut self.written, fragment.clone())).is_some();
+        let was_named = index_of(&std::mem::replace(&mut self.written, fragment.clone())).is_some();
         // The back button leads from the first scenario that was chosen to the default one.
         let named =
-            address::scenario().and_then(|key| place_of(&key)).or((fragment.is_empty() && was_named).then_some(0));
+            address::scenario().and_then(|key| index_of(&key)).or((fragment.is_empty() && was_named).then_some(0));
         if let Some(scenario) = named.and_then(library::builtin) {
             self.begin(Ok(scenario), "");
             return self.player.set_playing(!browser::motion_is_unwelcome());
@@ -409,7 +413,8 @@ impl App {
                 true
             }
             Err(detail) => {
-                let (title, detail) = (self.ui.lang.say(Text::LinkFailedHere).to_owned(), self.ui.lang.told(&detail));
+                let (title, detail) =
+                    (self.ui.lang.translate(Text::LinkFailedHere).to_owned(), self.ui.lang.translate_error(&detail));
                 self.ui_mut().banner = Some(Banner::error(title, detail));
                 false
             }
@@ -417,15 +422,15 @@ impl App {
     }
 }
 
-fn look(ui: &mut Ui, subject: Subject) {
-    if subject == Subject::System {
+fn look(ui: &mut Ui, subject: Selected) {
+    if subject == Selected::System {
         leave(ui.subject);
     }
     ui.subject = subject;
     ui.forget_event();
     // What an exercise allows stands beside the stage: the stage stays.
-    if ui.task.is_none() && (ui.pane != Pane::Panel || subject != Subject::System) {
-        ui.pane = if subject == Subject::System { Pane::Stage } else { Pane::Details };
+    if ui.task.is_none() && (ui.pane != Pane::Panel || subject != Selected::System) {
+        ui.pane = if subject == Selected::System { Pane::Stage } else { Pane::Details };
     }
 }
 
@@ -436,7 +441,7 @@ fn find(ui: &mut Ui) {
 }
 
 /// Keys that were at work in the inspector go back to where its subject stands on the stage.
-fn leave(subject: Subject) {
+fn leave(subject: Selected) {
     if let Some(word) = about(subject).filter(|_| browser::focus_is_in(".side")) {
         let place = if browser::is_drawn("field") && word.starts_with("worker") {
             "field".to_owned()

@@ -5,7 +5,7 @@ use crate::browser;
 use crate::shell::files;
 use crate::state::cluster::Dump;
 use crate::state::present::PresentRequest;
-use crate::state::{Command, Sheet};
+use crate::state::{Command, Dialog};
 use yew::Context;
 
 impl App {
@@ -23,7 +23,7 @@ impl App {
         self.player.compare(None);
         self.player.set_playing(false);
         let ui = self.ui_mut();
-        (ui.cluster, ui.jobs, ui.banner, ui.sheet) = (dump, None, None, Sheet::None);
+        (ui.cluster, ui.jobs, ui.banner, ui.dialog) = (dump, None, None, Dialog::None);
         browser::focus_soon("stage".to_owned());
     }
 
@@ -32,20 +32,20 @@ impl App {
         let stays = matches!(
             command,
             Command::Cluster(_)
-                | Command::Lay(Sheet::None | Sheet::Menu | Sheet::Help | Sheet::Palette | Sheet::Saved)
+                | Command::ToggleDialog(Dialog::None | Dialog::Menu | Dialog::Help | Dialog::Palette | Dialog::Saved)
                 | Command::Share
-                | Command::Shared(_)
-                | Command::Translate
-                | Command::Dress(_)
-                | Command::Browse
-                | Command::Hover(_)
-                | Command::Open(..)
+                | Command::LinkCopied(_)
+                | Command::SwitchLanguage
+                | Command::SetTheme(_)
+                | Command::BrowseFiles
+                | Command::DragFile(_)
+                | Command::OpenFile(..)
                 | Command::Columns(_)
-                | Command::Unread(..)
-                | Command::Keep(_)
-                | Command::Tell(_)
-                | Command::Dismiss
-                | Command::Forget
+                | Command::ReadFailed(..)
+                | Command::Saved(_)
+                | Command::ShowNote(_)
+                | Command::DismissBanner
+                | Command::HideNote
                 | Command::Back
         );
         if !stays {

@@ -3,11 +3,11 @@
 use super::App;
 use crate::state::columns::{Mapping, Origin, Request};
 use crate::state::jobs::JobsRequest;
-use crate::state::{Banner, Sheet};
+use crate::state::{Banner, Dialog};
 use std::rc::Rc;
 use switchyard::import::table::Chooser;
 use switchyard::jobs;
-use switchyard_picture::library::{Refusal, describe_refusal};
+use switchyard_picture::library::{OpenError, describe_refusal};
 use switchyard_picture::text::Text;
 use yew::Context;
 
@@ -16,9 +16,9 @@ impl App {
     pub(super) fn offer_columns(&mut self, mapping: Option<Mapping>) {
         let ui = self.ui_mut();
         if mapping.as_ref().is_some_and(|mapping| mapping.chooser.is_refused() && !mapping.is_answered) {
-            (ui.sheet, ui.banner) = (Sheet::Columns, None);
-        } else if ui.sheet == Sheet::Columns {
-            ui.sheet = Sheet::None;
+            (ui.dialog, ui.banner) = (Dialog::Columns, None);
+        } else if ui.dialog == Dialog::Columns {
+            ui.dialog = Dialog::None;
         }
         if let Some(banner) = &mut ui.banner {
             banner.offers_columns = mapping.is_some();
@@ -33,7 +33,7 @@ impl App {
             self.edit_jobs(JobsRequest::Paste(row, text));
         }
         if mapping.is_some() {
-            let title = self.ui.lang.say(Text::ColumnsUnused).to_owned();
+            let title = self.ui.lang.translate(Text::ColumnsUnused).to_owned();
             self.ui_mut().banner = Some(Banner::notice(title, String::new()));
         }
         self.offer_columns(mapping);
@@ -43,7 +43,7 @@ impl App {
         let ui = self.ui_mut();
         match request {
             // A banner would lie under the sheet.
-            Request::Show => (ui.sheet, ui.banner) = (Sheet::Columns, None),
+            Request::Show => (ui.dialog, ui.banner) = (Dialog::Columns, None),
             Request::Pick(column, heading) => {
                 if let Some(mapping) = &mut ui.mapping {
                     Rc::make_mut(mapping).chooser.pick(column, heading);
@@ -56,7 +56,7 @@ impl App {
     fn apply_columns(&mut self, cx: &Context<Self>) {
         let Some(mapping) = self.ui.mapping.clone() else { return };
         let (lang, map) = (self.ui.lang, mapping.chooser.map());
-        self.ui_mut().sheet = Sheet::None;
+        self.ui_mut().dialog = Dialog::None;
         match &mapping.origin {
             Origin::File(name, bytes) => {
                 let answered = Mapping { is_answered: true, ..Mapping::clone(&mapping) };
@@ -65,8 +65,8 @@ impl App {
             Origin::Paste(row, text) => match jobs::table::mapped(text, map) {
                 Ok(rows) => self.edit_jobs(JobsRequest::Paste(*row, rows)),
                 Err(error) => {
-                    let detail = describe_refusal(lang, &Refusal::from(error.error));
-                    self.ui_mut().banner = Some(Banner::error(lang.say(Text::ColumnsFailed).to_owned(), detail));
+                    let detail = describe_refusal(lang, &OpenError::from(error.error));
+                    self.ui_mut().banner = Some(Banner::error(lang.translate(Text::ColumnsFailed).to_owned(), detail));
                 }
             },
         }

@@ -1,9 +1,9 @@
 //! Handling of requests about a database.
 
 use super::App;
-use crate::sheets::database::clipped;
+use crate::dialogs::database::clipped;
 use crate::state::database::Request;
-use crate::state::{Banner, Sheet};
+use crate::state::{Banner, Dialog};
 use switchyard_database::Replay;
 use switchyard_picture::library;
 use switchyard_picture::text::Text;
@@ -13,9 +13,9 @@ impl App {
     pub(super) fn change_database(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         // A banner would lie under the sheet.
-        (ui.sheet, ui.banner) = (Sheet::None, None);
+        (ui.dialog, ui.banner) = (Dialog::None, None);
         match request {
-            Request::Show(opened) => (ui.database, ui.sheet) = (Some(opened), Sheet::Database),
+            Request::Show(opened) => (ui.database, ui.dialog) = (Some(opened), Dialog::Database),
             Request::Refuse(name, refusal) => {
                 ui.banner = Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), refusal.told(ui.lang, &name)));
             }
@@ -35,9 +35,9 @@ impl App {
         }
         let (version, kept) = (clipped(&run.version), clipped(&run.fingerprint));
         self.ui_mut().banner = Some(match replay {
-            Replay::Same => return self.say(cx, lang.fill(Text::DatabaseSame, &[&name])),
+            Replay::Same => return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name])),
             Replay::Other(here) => Banner::error(
-                lang.say(Text::DatabaseOther).to_owned(),
+                lang.translate(Text::DatabaseOther).to_owned(),
                 lang.fill(Text::DatabaseFingerprints, &[&version, &kept, &here.to_string()]),
             ),
             Replay::Untried => {

@@ -5,18 +5,18 @@ use super::{App, Msg};
 use crate::shell::talk;
 use crate::shell::topbar::title;
 use crate::state::exercise::Task;
-use crate::state::script::Writing;
+use crate::state::script::EditorState;
 use crate::state::{Banner, Command, Scene, Ui, share};
 use crate::widgets::knob::knob;
 use crate::{address, browser, crash_box};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use switchyard::ids::Seq;
-use switchyard_picture::embed::Wanted;
+use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::talk::{Order, events};
 use switchyard_picture::player::Player;
-use switchyard_picture::share::Shown;
-use switchyard_picture::text::{Lang, Text, Told as _};
+use switchyard_picture::share::ViewRequest;
+use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
 use yew::{Context, Html, MouseEvent, TargetCast, html};
@@ -25,7 +25,7 @@ use yew::{Context, Html, MouseEvent, TargetCast, html};
 #[derive(Default)]
 pub struct Embedding {
     /// What the address asked for.
-    wanted: Option<Wanted>,
+    wanted: Option<EmbedOptions>,
     /// The first event that was not told yet, and the edition of the run that it is of.
     told: (u64, Seq),
     /// The height that was asked for last.
@@ -43,10 +43,10 @@ fn begun(ui: &mut Ui) -> (Player, Embedding) {
     let ((player, shown), wanted) = match opened {
         Ok(opened) => opened,
         Err(detail) => {
-            talk::say(&[("event", "error".into()), ("message", (&*detail).into())]);
-            let detail = ui.lang.told(&detail);
-            ui.banner = Some(Banner::error(ui.lang.say(Text::EmbedFailed).to_owned(), detail));
-            let plain = Wanted::read(|_| None).expect("an address without parameters is a good one");
+            talk::post(&[("event", "error".into()), ("message", (&*detail).into())]);
+            let detail = ui.lang.translate_error(&detail);
+            ui.banner = Some(Banner::error(ui.lang.translate(Text::EmbedFailed).to_owned(), detail));
+            let plain = EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
             (plain.open().expect("a test begins every built-in scenario"), plain)
         }
     };
@@ -55,7 +55,7 @@ fn begun(ui: &mut Ui) -> (Player, Embedding) {
 }
 
 /// Shows what was asked for, in the language and theme that were asked for.
-fn take(ui: &mut Ui, shown: Shown, player: &Player, wanted: &Wanted) {
+fn take(ui: &mut Ui, shown: ViewRequest, player: &Player, wanted: &EmbedOptions) {
     let shown = share::showing(shown, player);
     let (builtin, scale) = known(player);
     *ui = Ui {
@@ -68,12 +68,12 @@ fn take(ui: &mut Ui, shown: Shown, player: &Player, wanted: &Wanted) {
         ..shown
     };
     // A figure shows a script's run; only an exercise brings the editor.
-    ui.writing = ui.task.as_deref().and_then(|task| Writing::of(player.session().borrow().scenario(), Some(task)));
+    ui.writing = ui.task.as_deref().and_then(|task| EditorState::of(player.session().borrow().scenario(), Some(task)));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
 }
 
 /// How high a code exercise wants to be, in CSS pixels. In 1 column, that is as high as its parts are drawn.
-fn desk_height(width: f64) -> u32 {
+fn editor_height(width: f64) -> u32 {
     const BESIDE: u32 = 760;
     const GAP: u32 = 16;
     let parts = [".desk-head", ".desk-editor", ".desk-result", ".stage", ".desk-names", ".transport", ".embed-foot"];
@@ -96,7 +96,7 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
 
 impl App {
     /// Does what the page around this one orders, and answers.
-    pub(super) fn obey(&mut self, cx: &Context<Self>, id: f64, order: Order) {
+    pub(super) fn execute(&mut self, cx: &Context<Self>, id: f64, order: Order) {
         let mut done = Ok(());
         match order {
             Order::Play => self.change(cx, Command::Play(true)),
@@ -140,23 +140,23 @@ impl App {
     /// Tells what happened since it was told last, and how high the page wants to be.
     pub(super) fn tell(&mut self, first: bool) {
         if self.ui.embed.is_some() {
-            self.tell_all(first);
+            self.post_all(first);
         }
     }
 
-    fn tell_all(&mut self, first: bool) {
+    fn post_all(&mut self, first: bool) {
         let (Some(_), Some(wanted)) = (self.ui.embed, &self.embedding.wanted) else { return };
         let height = match &self.ui.writing {
-            Some(_) => desk_height(browser::width()),
+            Some(_) => editor_height(browser::width()),
             None => wanted.height(browser::width(), browser::height_of(".task")),
         };
         if height != self.embedding.height {
             self.embedding.height = height;
-            talk::say(&[("event", "height".into()), ("height", height.into())]);
+            talk::post(&[("event", "height".into()), ("height", height.into())]);
         }
         let session = self.player.session().borrow();
         if first {
-            talk::say(&[
+            talk::post(&[
                 ("event", "ready".into()),
                 ("state", switchyard_picture::embed::talk::state(&session, self.player.playing()).into()),
             ]);
@@ -166,7 +166,7 @@ impl App {
         let (lines, next) = events(&session, from);
         self.embedding.told = (session.edition(), next.max(from));
         if !lines.is_empty() {
-            talk::say(&[("event", "event".into()), ("lines", lines.into())]);
+            talk::post(&[("event", "event".into()), ("lines", lines.into())]);
         }
     }
 
@@ -186,7 +186,7 @@ impl App {
         let Some(graded) = seen.or(graded) else { return };
         if let Some(code) = graded.code() {
             if self.ui.embed.is_some() {
-                talk::say(&[("event", "solved".into()), ("code", JsValue::from(code))]);
+                talk::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
             } else {
                 graded.keep(code);
             }
@@ -216,19 +216,19 @@ pub fn foot(scene: &Scene) -> Html {
     let follow = scene.emit.clone();
     let onclick = move |event: MouseEvent| {
         if let Some(link) = event.target_dyn_into::<Element>() {
-            follow.emit(Command::Outside(link));
+            follow.emit(Command::LinkToPlayground(link));
         }
     };
     let lang: Lang = scene.ui.lang;
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
-            <button class="plain" data-testid="reset" onclick={scene.on(Command::Reset)}>{ lang.say(Text::Reset) }</button>
+            <button class="plain" data-testid="reset" onclick={scene.on(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
             if scene.ui.embed.is_some_and(|embed| embed.controls) && scene.ui.writing.is_none() { { knob(scene) } }
             if !address::site().is_empty() {
-                <a href={address::playground("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.say(Text::OpenOutside) }</a>
+                <a href={address::playground("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenOutside) }</a>
             }
             if let Some(guide) = address::guide(lang) {
-                <a href={guide} data-testid="guide">{ lang.say(Text::EmbedGuide) }</a>
+                <a href={guide} data-testid="guide">{ lang.translate(Text::EmbedGuide) }</a>
             }
         </nav>
     }

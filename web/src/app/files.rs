@@ -5,13 +5,13 @@ use crate::background;
 use crate::state::Banner;
 use crate::state::columns::{Mapping, Origin};
 use crate::state::exercise::Task;
-use crate::state::offer::Keep;
+use crate::state::offer::SaveCommand;
 use crate::state::saved::file;
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
 use switchyard::import::table::{Chooser, ColumnMap};
 use switchyard_picture::library::{self, Opened};
-use switchyard_picture::text::{Lang, Text, Told as _};
+use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::Context;
 
 impl App {
@@ -31,7 +31,7 @@ impl App {
             };
         }
         if file::is_list(&bytes) {
-            return self.change_kept(cx, Keep::Bring(name, bytes));
+            return self.change_kept(cx, SaveCommand::Bring(name, bytes));
         }
         let bytes = Rc::new(bytes);
         let mapping = Chooser::of_file(&name, &bytes)
@@ -74,7 +74,7 @@ impl App {
             Err(refusal) => (Err(refusal), Vec::new()),
         };
         match self.begin(opened, name) {
-            true if ignored.is_empty() => self.say(cx, self.ui.lang.fill(Text::Opened, &[name])),
+            true if ignored.is_empty() => self.show_note(cx, self.ui.lang.fill(Text::Opened, &[name])),
             true => {
                 let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
                 self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
@@ -85,7 +85,7 @@ impl App {
     }
 
     pub(super) fn refuse_file(&mut self, name: &str, detail: &str) {
-        let (title, detail) = (self.ui.lang.fill(Text::FileFailed, &[name]), self.ui.lang.told(detail));
+        let (title, detail) = (self.ui.lang.fill(Text::FileFailed, &[name]), self.ui.lang.translate_error(detail));
         self.ui_mut().banner = Some(Banner::error(title, detail));
     }
 }
@@ -94,6 +94,7 @@ impl App {
 fn shortened(lang: Lang, sentences: &[String]) -> String {
     const SHOWN: usize = 6;
     let more = sentences.len().saturating_sub(SHOWN);
-    let shown = sentences.iter().take(SHOWN).map(|sentence| lang.told(sentence)).collect::<Vec<_>>().join("; ");
+    let shown =
+        sentences.iter().take(SHOWN).map(|sentence| lang.translate_error(sentence)).collect::<Vec<_>>().join("; ");
     if more > 0 { format!("{shown}; … +{more}") } else { shown }
 }

@@ -3,7 +3,7 @@
 use super::{App, known};
 use crate::browser;
 use crate::modes::jobs::copied;
-use crate::state::Subject;
+use crate::state::Selected;
 use crate::state::jobs::{Jobs, JobsRequest};
 use switchyard_picture::player::Player;
 use switchyard_picture::text::Text;
@@ -25,7 +25,10 @@ impl App {
             JobsRequest::Copy => {
                 let text = self.ui.jobs.as_ref().and_then(|jobs| copied(self.ui.lang, jobs));
                 let taken = text.is_some_and(|text| browser::copy(&text).is_some());
-                self.say(cx, self.ui.lang.say(if taken { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned());
+                self.show_note(
+                    cx,
+                    self.ui.lang.translate(if taken { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned(),
+                );
             }
             JobsRequest::Paste(row, text) => self.paste_table(row, text),
             request => self.edit_jobs(request),
@@ -52,7 +55,7 @@ impl App {
         let known = known::known(&self.player);
         let ui = self.ui_mut();
         (ui.builtin, ui.scale) = known;
-        ui.subject = Subject::System;
+        ui.subject = Selected::System;
         ui.forget_event();
         ui.banner = None;
         (ui.jobs, ui.cluster, ui.writing) = (Some(jobs), None, None);

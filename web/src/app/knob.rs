@@ -3,9 +3,9 @@
 use super::App;
 use crate::browser;
 use crate::shell::topbar::title_of;
-use crate::state::knob::Turned;
+use crate::state::knob::KnobState;
 use std::rc::Rc;
-use switchyard_picture::library::Refusal;
+use switchyard_picture::library::OpenError;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
 
@@ -14,13 +14,13 @@ impl App {
     pub(super) fn turn_knob(&mut self, place: usize) {
         let (frame, lang, shown) = (self.frame.clone(), self.ui.lang, self.ui.picture);
         let unturned =
-            || Turned { origin: Rc::new(frame.session().scenario().clone()), builtin: self.ui.builtin, choice: 0 };
-        let turned = Turned { choice: place, ..self.ui.turned.clone().unwrap_or_else(unturned) };
+            || KnobState { origin: Rc::new(frame.session().scenario().clone()), builtin: self.ui.builtin, choice: 0 };
+        let turned = KnobState { choice: place, ..self.ui.turned.clone().unwrap_or_else(unturned) };
         let knob = Picture::of_subject(frame.subject).and_then(|picture| (picture.knob)(&turned.origin, lang));
         let Some((knob, choice)) = knob.as_ref().and_then(|knob| Some((knob, knob.choices.get(place)?))) else {
             return;
         };
-        let mut scenario = choice.applied(&turned.origin).map_err(Refusal::from);
+        let mut scenario = choice.applied(&turned.origin).map_err(OpenError::from);
         if let (Ok(scenario), false) = (&mut scenario, place == knob.chosen) {
             // The summary was about the other value.
             scenario.summary = lang.fill(Text::KnobTurned, &[&title_of(&self.ui, &frame), &knob.label, &choice.label]);

@@ -2,14 +2,14 @@
 
 use super::App;
 use crate::browser;
-use crate::sheets::branches::deed_words;
-use crate::sheets::stops::happening_text;
-use crate::state::{Banner, Direction, Pane, Sheet, Subject};
+use crate::dialogs::branches::action_label;
+use crate::dialogs::stops::happening_text;
+use crate::state::{Banner, Dialog, Direction, Pane, Selected};
 use switchyard::ids::Seq;
-use switchyard::predicate::Happening;
+use switchyard::predicate::EventCategory;
 use switchyard::session::{BranchId, Rejected};
 use switchyard::trace::Site;
-use switchyard_picture::text::{Text, Told as _};
+use switchyard_picture::text::{Text, TranslateError as _};
 use switchyard_picture::{timeline, wording};
 use yew::Context;
 
@@ -43,14 +43,16 @@ impl App {
             self.open_race(false);
         }
         self.player.compare(branch);
-        self.ui_mut().sheet = Sheet::None;
+        self.ui_mut().dialog = Dialog::None;
     }
 
-    pub(super) fn jump(&mut self, cx: &Context<Self>, kind: Happening, direction: Direction) {
+    pub(super) fn jump(&mut self, cx: &Context<Self>, kind: EventCategory, direction: Direction) {
         let began = browser::now_ms();
         match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - began > LOOKING_MS) {
             Some(seq) => self.look_at(seq),
-            None => self.say(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.say(happening_text(kind))])),
+            None => {
+                self.show_note(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.translate(happening_text(kind))]))
+            }
         }
         self.ui_mut().aim = kind;
     }
@@ -79,8 +81,8 @@ impl App {
             self.settle();
         }
         self.race_again();
-        let words = deed_words(self.ui.lang, &deed);
-        self.say(cx, self.ui.lang.fill(if again { Text::Redone } else { Text::Undone }, &[&words]));
+        let words = action_label(self.ui.lang, &deed);
+        self.show_note(cx, self.ui.lang.fill(if again { Text::Redone } else { Text::Undone }, &[&words]));
     }
 
     /// Goes to an event, and looks at what it is about.
@@ -100,13 +102,13 @@ impl App {
         let container = event.kind.container();
         let service = wording::container::service_of(&event.kind);
         let subject = match (event.kind.task(), timeline::node_of(&event)) {
-            (Some(task), _) => Subject::Task(task),
-            _ if container.is_some() => Subject::Container(container.unwrap_or_default()),
-            _ if service.is_some() => Subject::Service(service.unwrap_or_default()),
-            (None, Some(node)) => Subject::Worker(node),
+            (Some(task), _) => Selected::Task(task),
+            _ if container.is_some() => Selected::Container(container.unwrap_or_default()),
+            _ if service.is_some() => Selected::Service(service.unwrap_or_default()),
+            (None, Some(node)) => Selected::Worker(node),
             (None, None) => match event.site {
-                Site::Control(id) if self.frame.replica(id).is_some() => Subject::Replica(id),
-                _ => Subject::System,
+                Site::Control(id) if self.frame.replica(id).is_some() => Selected::Replica(id),
+                _ => Selected::System,
             },
         };
         let ui = self.ui_mut();
@@ -117,13 +119,13 @@ impl App {
     /// Says why something was not done.
     pub(super) fn unless(&mut self, done: Result<(), Rejected>) {
         if let Err(rejected) = done {
-            let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.told(&rejected.0)]);
+            let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
             self.ui_mut().banner = Some(Banner::error(title, String::new()));
         }
     }
 
     /// Says what stopped the run, if something just did, and picks the event.
-    pub(super) fn tell_hit(&mut self, cx: &Context<Self>) {
+    pub(super) fn show_hit(&mut self, cx: &Context<Self>) {
         let Some((sentence, seq)) = self.player.take_hit() else { return };
         self.player.note_stop(&sentence, seq);
         self.frame = self.player.frame();
@@ -141,6 +143,6 @@ impl App {
             None => lang.fill(Text::StopHit, &[&sentence]),
         };
         self.look_at(seq);
-        self.say(cx, note);
+        self.show_note(cx, note);
     }
 }

@@ -3,7 +3,7 @@
 use super::{App, Msg};
 use crate::browser;
 use crate::state::present::{Present, PresentRequest};
-use crate::state::{Command, Direction, Pane, Sheet};
+use crate::state::{Command, Dialog, Direction, Pane};
 use gloo_events::EventListener;
 use switchyard::clock::Time;
 use switchyard_picture::text::Text;
@@ -29,7 +29,7 @@ impl App {
                     self.player.seek(Time::ZERO);
                 }
                 let ui = self.ui_mut();
-                (ui.jobs, ui.sheet, ui.banner, ui.pane) = (None, Sheet::None, None, Pane::Stage);
+                (ui.jobs, ui.dialog, ui.banner, ui.pane) = (None, Dialog::None, None, Pane::Stage);
                 ui.present = Some(Present { dark, blank: false });
             }
             (PresentRequest::End, Some(_)) => {
@@ -47,7 +47,7 @@ impl App {
             }
             (_, None) => {}
         }
-        self.dress();
+        self.apply_theme();
         if self.ui.present.is_some() && self.screen.is_none() {
             // A link opens without the whole screen: a browser gives it for a key or a click alone.
             self.screen = screen(cx);
@@ -62,7 +62,7 @@ impl App {
             Direction::Forward => {
                 let still = browser::motion_is_unwelcome();
                 if !self.player.go_on(still, || browser::now_ms() - began > LOOKING_MS) {
-                    self.say(cx, self.ui.lang.say(Text::NothingLeft).to_owned());
+                    self.show_note(cx, self.ui.lang.translate(Text::NothingLeft).to_owned());
                 }
             }
         }

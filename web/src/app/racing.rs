@@ -1,9 +1,9 @@
 //! Handling of requests about the race: its lanes through the player, its sweep through the background worker.
 
 use super::{App, Msg};
-use crate::background::{Background, News, Sweep};
+use crate::background::{Background, Sweep, WorkerMessage};
 use crate::state::race::{LaneRequest, Race, SweepRequest};
-use crate::state::{Banner, Subject};
+use crate::state::{Banner, Selected};
 use std::rc::Rc;
 use switchyard::policy::{Family, Policy};
 use switchyard::queue::Queue;
@@ -12,7 +12,7 @@ use switchyard::scenario::{Binding, Policies, Scenario};
 use switchyard_picture::library;
 use switchyard_picture::race::{Choice, LEAST, MOST};
 use switchyard_picture::script::{rivals, scripted_role};
-use switchyard_picture::text::{Text, Told as _};
+use switchyard_picture::text::{Text, TranslateError as _};
 use yew::Context;
 
 /// Lanes that say something about a built-in scenario: its key, and the policies that each lane sets.
@@ -93,7 +93,7 @@ impl App {
     fn race_of(&mut self, choices: Vec<Choice>) {
         let ui = self.ui_mut();
         ui.race = Some(Race::of(choices));
-        ui.subject = Subject::System;
+        ui.subject = Selected::System;
         if !self.race_again() {
             self.ui_mut().race = None;
         }
@@ -111,7 +111,7 @@ impl App {
     pub(super) fn race_again(&mut self) -> bool {
         let Some(race) = &self.ui.race else { return true };
         let Err(refused) = self.player.race(&race.choices) else { return true };
-        let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.told(&refused.to_string())]);
+        let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&refused.to_string())]);
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         false
     }
@@ -181,17 +181,17 @@ impl App {
     }
 
     /// The background worker told something.
-    pub(super) fn hear(&mut self, news: News) {
+    pub(super) fn hear(&mut self, news: WorkerMessage) {
         // What was told by a worker that has ended since is about nothing any more.
         if self.background.is_none() {
             return;
         }
         let Some(race) = &mut self.ui_mut().race else { return };
         match news {
-            News::Ready | News::Written(_) => {}
-            News::Progress(share, curves) => race.sweep = Sweep::Running(share, Rc::new(curves)),
-            News::Done(curves) => race.sweep = Sweep::Done(Rc::new(curves)),
-            News::Failed(why) => race.sweep = Sweep::Failed(why),
+            WorkerMessage::Ready | WorkerMessage::Written(_) => {}
+            WorkerMessage::Progress(share, curves) => race.sweep = Sweep::Running(share, Rc::new(curves)),
+            WorkerMessage::Done(curves) => race.sweep = Sweep::Done(Rc::new(curves)),
+            WorkerMessage::Failed(why) => race.sweep = Sweep::Failed(why),
         }
         if !matches!(race.sweep, Sweep::Running(..)) {
             self.background = None;

@@ -3,8 +3,8 @@
 use super::App;
 use super::known::known;
 use crate::shell::talk;
-use crate::state::script::{ScriptRequest, Status, Writing};
-use crate::state::{Banner, Subject, Ui};
+use crate::state::script::{EditorState, ScriptRequest, Status};
+use crate::state::{Banner, Selected, Ui};
 use crate::{address, browser};
 use std::rc::Rc;
 use switchyard::clock::Time;
@@ -18,7 +18,7 @@ use switchyard_picture::text::Text;
 pub fn first(ui: &mut Ui, key: &str, named: Option<Scenario>) -> Option<Player> {
     let role = asked(key)?;
     let (scenario, at) = named.map_or_else(|| sample(role), |named| (named, Time::ZERO));
-    ui.writing = Some(Writing::of_role(Some(&scenario).filter(|it| it.suits(role))?, role));
+    ui.writing = Some(EditorState::of_role(Some(&scenario).filter(|it| it.suits(role))?, role));
     let mut player = Player::new(scenario).ok()?;
     player.seek(at);
     player.set_playing(false);
@@ -47,7 +47,7 @@ impl App {
                 self.tell_unless(outcome);
             }
             ScriptRequest::Seed(seed) => self.show_seed(seed),
-            ScriptRequest::Solved => self.tell_solved(),
+            ScriptRequest::Solved => self.post_solved(),
         }
     }
 
@@ -60,7 +60,7 @@ impl App {
     pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
         let source = String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let (lang, open) = (self.ui.lang, self.ui.writing.as_ref().map(|writing| writing.role));
-        let refusal = |why| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.say(why).to_owned()));
+        let refusal = |why| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.translate(why).to_owned()));
         let Some(role) = role_in(&source).or(open) else { return self.ui_mut().banner = refusal(Text::ScriptNoRole) };
         if open != Some(role) {
             if open.is_some() && self.ui.task.is_some() {
@@ -68,7 +68,7 @@ impl App {
             }
             self.open_editor(role);
         }
-        self.ui_mut().writing = Some(Writing::untried(role, &source));
+        self.ui_mut().writing = Some(EditorState::untried(role, &source));
     }
 
     fn open_editor(&mut self, role: Role) {
@@ -83,14 +83,14 @@ impl App {
             return self.open_sample(role);
         }
         let ui = self.ui_mut();
-        (ui.jobs, ui.cluster, ui.turned, ui.subject) = (None, None, None, Subject::System);
-        ui.writing = Some(Writing::of_role(&scenario, role));
+        (ui.jobs, ui.cluster, ui.turned, ui.subject) = (None, None, None, Selected::System);
+        ui.writing = Some(EditorState::of_role(&scenario, role));
         browser::focus_soon("script".to_owned());
     }
 
     fn open_sample(&mut self, role: Role) {
         let (scenario, at) = sample(role);
-        let writing = Writing::of_role(&scenario, role);
+        let writing = EditorState::of_role(&scenario, role);
         self.open_race(false);
         if self.begin(Ok(scenario), "") {
             self.player.seek(at);
@@ -122,7 +122,7 @@ impl App {
             trial(&scenario).map_or_else(|| self.run_again(scenario), Err)
         });
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
-        self.ui_mut().writing = Some(Writing { role, source, status });
+        self.ui_mut().writing = Some(EditorState { role, source, status });
     }
 
     /// The run on the screen under a script, with what was done by hand.
@@ -173,10 +173,10 @@ impl App {
     }
 
     /// A code exercise has no completion code: the script is what is handed in.
-    fn tell_solved(&self) {
+    fn post_solved(&self) {
         let (Some(task), Some((_, script))) = (&self.ui.task, self.in_force()) else { return };
         if self.ui.embed.is_some() {
-            talk::say(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
+            talk::post(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
         } else {
             task.keep("");
         }

@@ -17,9 +17,9 @@ const JOBS: usize = 12;
 pub(crate) fn board(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {
-        if !scene.ui.closer() && scene.ui.embed.is_none() && metrics.resilience.is_none() && metrics.elastic.is_none() {
+        if !scene.ui.shows_details() && scene.ui.embed.is_none() && metrics.resilience.is_none() && metrics.elastic.is_none() {
             { resilience::styles() }
-            <div class="board" role="group" aria-label={scene.say(Text::GroupBatch)} tabindex="0">{ section(scene) }</div>
+            <div class="board" role="group" aria-label={scene.translate(Text::GroupBatch)} tabindex="0">{ section(scene) }</div>
         }
     }
 }
@@ -30,7 +30,7 @@ pub(crate) fn section(scene: &Scene) -> Html {
     let is_listed = |job: &&BatchJobView| {
         view.jobs.len() <= JOBS || matches!(job.status, BatchStatus::Waiting | BatchStatus::Running)
     };
-    let big = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ scene.say(label) }</dt><dd data-testid={id}>{ value }</dd></div> };
+    let big = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div> };
     html! {
         <div class="batch" data-testid="batch">
             <Stylesheet text={SHEET} />
@@ -64,12 +64,12 @@ fn figures(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, String)>
 
 fn job(scene: &Scene, job: &BatchJobView) -> Html {
     let status = match job.status {
-        BatchStatus::Expected => scene.say(Text::JobExpected).to_owned(),
+        BatchStatus::Expected => scene.translate(Text::JobExpected).to_owned(),
         BatchStatus::Waiting if job.held > 0 => scene.fill(Text::JobHolds, &[&job.held.to_string()]),
-        BatchStatus::Waiting => scene.say(Text::JobWaits).to_owned(),
-        BatchStatus::Running => scene.say(Text::JobRuns).to_owned(),
+        BatchStatus::Waiting => scene.translate(Text::JobWaits).to_owned(),
+        BatchStatus::Running => scene.translate(Text::JobRuns).to_owned(),
         BatchStatus::Done => scene.fill(Text::JobDone, &[&seconds(job.turnaround.unwrap_or(0.0))]),
-        BatchStatus::Failed => scene.say(Text::JobFailed).to_owned(),
+        BatchStatus::Failed => scene.translate(Text::JobFailed).to_owned(),
     };
     let open = job.stages.iter().position(|stage| stage.done < stage.tasks);
     let stages = job.stages.iter().enumerate();

@@ -17,9 +17,9 @@ const SHEET: &str = include_str!("elastic/style.css");
 /// Under the stage while the panels are closed, unless the board of resilience stands there.
 pub(crate) fn board(scene: &Scene) -> Html {
     html! {
-        if !scene.ui.closer() && scene.ui.embed.is_none() && scene.frame.view.metrics.resilience.is_none() {
+        if !scene.ui.shows_details() && scene.ui.embed.is_none() && scene.frame.view.metrics.resilience.is_none() {
             { resilience::styles() }
-            <div class="board" role="group" aria-label={scene.say(Text::ScalingBoard)} tabindex="0">{ section(scene) }</div>
+            <div class="board" role="group" aria-label={scene.translate(Text::ScalingBoard)} tabindex="0">{ section(scene) }</div>
         }
     }
 }
@@ -28,7 +28,8 @@ pub(crate) fn board(scene: &Scene) -> Html {
 pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
     let reach = ticks::reach(scene.frame.view.now.max(Time(15_000_000))).min(scene.frame.view.until);
-    let big = |(label, value): (Text, String)| html! { <div><dt>{ scene.say(label) }</dt><dd>{ value }</dd></div> };
+    let big =
+        |(label, value): (Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd>{ value }</dd></div> };
     html! {
         <div class="elastic" data-testid="elastic">
             <Stylesheet text={SHEET} />

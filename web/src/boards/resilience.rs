@@ -36,8 +36,8 @@ pub fn board(scene: &Scene, view: &ResilienceView) -> Html {
     html! {
         <>
             { styles() }
-            if !scene.ui.closer() && scene.ui.embed.is_none() {
-                <div class="board resilience" data-testid="board" role="group" aria-label={scene.say(Text::Resilience)} tabindex="0">{ parts(scene, view) }</div>
+            if !scene.ui.shows_details() && scene.ui.embed.is_none() {
+                <div class="board resilience" data-testid="board" role="group" aria-label={scene.translate(Text::Resilience)} tabindex="0">{ parts(scene, view) }</div>
             }
         </>
     }
@@ -87,7 +87,7 @@ fn table(scene: &Scene, heads: &[Text], rows: Vec<Vec<String>>) -> Html {
     let row = |cells: Vec<String>| html! { <tr><th scope="row">{ &cells[0] }</th>{ for cells[1..].iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> };
     html! {
         <table>
-            <thead><tr>{ for heads.iter().map(|head| html! { <th scope="col">{ scene.say(*head) }</th> }) }</tr></thead>
+            <thead><tr>{ for heads.iter().map(|head| html! { <th scope="col">{ scene.translate(*head) }</th> }) }</tr></thead>
             <tbody>{ for rows.into_iter().map(row) }</tbody>
         </table>
     }

@@ -4,7 +4,7 @@
 
 use super::why;
 use crate::state::{Command, Scene};
-use switchyard::causality::{Chain, How, Link, Origin, chain};
+use switchyard::causality::{Chain, EdgeKind, Link, Origin, chain};
 use switchyard::ids::Seq;
 use switchyard_picture::numbers::stamp;
 use switchyard_picture::text::{Lang, Text};
@@ -32,8 +32,8 @@ pub(super) fn Question(props: &Props) -> Html {
     let found = use_memo((frame.run, frame.branch, asked), |_| chain(&frame.session(), asked));
     let Some(found) = found.as_ref() else { return html! {} };
     html! {
-        <section class="question" data-testid="why-chain" aria-label={scene.say(Text::WhyChain)}>
-            <h3>{ scene.say(Text::WhyChain) }</h3>
+        <section class="question" data-testid="why-chain" aria-label={scene.translate(Text::WhyChain)}>
+            <h3>{ scene.translate(Text::WhyChain) }</h3>
             { event(scene, asked) }
             { thread(scene, found) }
         </section>
@@ -52,7 +52,7 @@ fn event(scene: &Scene, asked: Seq) -> Html {
         <article class={classes!("why", (scene.ui.event == Some(asked)).then_some("picked"))}>
             <h4>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</h4>
             <p class="source">
-                <button class="link" onclick={scene.on(Command::Walk(asked))}>{ format!("{} · {asked}", stamp(event.at)) }</button>
+                <button class="link" onclick={scene.on(Command::VisitCause(asked))}>{ format!("{} · {asked}", stamp(event.at)) }</button>
             </p>
         </article>
     }
@@ -60,7 +60,7 @@ fn event(scene: &Scene, asked: Seq) -> Html {
 
 fn thread(scene: &Scene, chain: &Chain) -> Html {
     // How a link follows stands before the one it follows from.
-    let steps: Vec<(How, &Link)> =
+    let steps: Vec<(EdgeKind, &Link)> =
         chain.links.iter().zip(chain.links.iter().skip(1)).map(|(later, link)| (later.how, link)).collect();
     let beside = chain.links.first().and_then(|link| link.beside);
     let hidden = steps.len().saturating_sub(FIRST + LAST);
@@ -79,29 +79,29 @@ fn thread(scene: &Scene, chain: &Chain) -> Html {
                 </li>
             }
             { for tail.iter().map(|(how, link)| step(scene, *how, link)) }
-            <li class="origin" data-testid="origin" data-origin={format!("{:?}", chain.origin).to_lowercase()}>{ scene.say(origin_text(chain.origin)) }</li>
+            <li class="origin" data-testid="origin" data-origin={format!("{:?}", chain.origin).to_lowercase()}>{ scene.translate(origin_text(chain.origin)) }</li>
         </ol>
     }
 }
 
-fn step(scene: &Scene, how: How, link: &Link) -> Html {
+fn step(scene: &Scene, how: EdgeKind, link: &Link) -> Html {
     html! { <>{ line(scene, how, link.seq, false) }{ for link.beside.map(|beside| aside(scene, beside)) }</> }
 }
 
 /// What belongs to a reason, and is not followed.
-fn aside(scene: &Scene, (how, seq): (How, Seq)) -> Html {
+fn aside(scene: &Scene, (how, seq): (EdgeKind, Seq)) -> Html {
     line(scene, how, seq, true)
 }
 
-fn line(scene: &Scene, how: How, seq: Seq, beside: bool) -> Html {
+fn line(scene: &Scene, how: EdgeKind, seq: Seq, beside: bool) -> Html {
     let session = scene.frame.session();
     let Some(event) = session.trace().get(seq) else { return html! {} };
     let here = scene.ui.event == Some(seq);
-    let request = if beside { Command::Visit(seq) } else { Command::Walk(seq) };
+    let request = if beside { Command::ExplainEvent(seq) } else { Command::VisitCause(seq) };
     html! {
         <li key={format!("{}{beside}", seq.0)} class={classes!(beside.then_some("beside"), here.then_some("picked"))} data-testid={if beside { "cause-beside" } else { "cause" }}>
             <button onclick={scene.on(request)} aria-current={here.then_some("step")}>
-                if how != How::Cause { <small>{ how_text(scene.ui.lang, how) }</small> }
+                if how != EdgeKind::Cause { <small>{ how_text(scene.ui.lang, how) }</small> }
                 <span><time>{ stamp(event.at) }</time>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
             </button>
         </li>
@@ -109,18 +109,18 @@ fn line(scene: &Scene, how: How, seq: Seq, beside: bool) -> Html {
 }
 
 /// How a thing follows from another, in a word or two.
-pub fn how_text(lang: Lang, how: How) -> &'static str {
-    lang.say(match how {
-        How::Cause => Text::HowCause,
-        How::Before => Text::HowBefore,
-        How::Room => Text::HowRoom,
-        How::Since => Text::HowSince,
-        How::Again => Text::HowAgain,
-        How::Timer => Text::HowTimer,
-        How::Silence => Text::HowSilence,
-        How::LastHeard => Text::HowLastHeard,
-        How::Undecided => Text::HowUndecided,
-        How::Obstacle => Text::HowObstacle,
+pub fn how_text(lang: Lang, how: EdgeKind) -> &'static str {
+    lang.translate(match how {
+        EdgeKind::Cause => Text::HowCause,
+        EdgeKind::Before => Text::HowBefore,
+        EdgeKind::Room => Text::HowRoom,
+        EdgeKind::Since => Text::HowSince,
+        EdgeKind::Again => Text::HowAgain,
+        EdgeKind::Timer => Text::HowTimer,
+        EdgeKind::Silence => Text::HowSilence,
+        EdgeKind::LastHeard => Text::HowLastHeard,
+        EdgeKind::Undecided => Text::HowUndecided,
+        EdgeKind::Obstacle => Text::HowObstacle,
     })
 }
 

@@ -2,7 +2,7 @@
 
 use super::parts::{fact, heading, verdict_words};
 use super::task::{history, reasons};
-use crate::state::{Command, Scene, Subject};
+use crate::state::{Command, Scene, Selected};
 use switchyard::ids::{ContainerId, Seq};
 use switchyard::view::ContainerView;
 use switchyard_picture::layout::card;
@@ -35,13 +35,13 @@ pub(super) fn ContainerStory(props: &Props) -> Html {
     let name = scene.frame.container_name(*id);
     html! {
         <>
-            { scene.frame.container(*id).map_or_else(|| heading(&name, scene.say(Text::ContainerGone)), |it| summary(scene, it)) }
+            { scene.frame.container(*id).map_or_else(|| heading(&name, scene.translate(Text::ContainerGone)), |it| summary(scene, it)) }
             <section>
-                <h3>{ scene.say(Text::Why) }</h3>
+                <h3>{ scene.translate(Text::Why) }</h3>
                 { reasons(scene, &seen) }
             </section>
             <section>
-                <h3>{ scene.say(Text::History) }</h3>
+                <h3>{ scene.translate(Text::History) }</h3>
                 { history(scene, &seen) }
             </section>
         </>
@@ -54,38 +54,38 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
     let needs = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)];
     let needs = needs.into_iter().filter(|(_, n)| container.demand[*n] > 0.0);
     let needs: Vec<_> =
-        needs.map(|(name, n)| format!("{} {}", short(container.demand[n], 2), scene.say(name))).collect();
+        needs.map(|(name, n)| format!("{} {}", short(container.demand[n], 2), scene.translate(name))).collect();
     html! {
         <>
             <header class="subject">
                 <h2><span class={format!("crate c-{} {}", service.0 % 8, state_class(container))}></span>{ &container.name }</h2>
                 <p>
-                    <button class="link" onclick={scene.on(Command::Look(Subject::Service(service)))}>
+                    <button class="link" onclick={scene.on(Command::Select(Selected::Service(service)))}>
                         { scene.frame.service_name(service) }
                     </button>
-                    { " · " }{ scene.say(status_text(container.status)) }
+                    { " · " }{ scene.translate(status_text(container.status)) }
                 </p>
             </header>
             if !container.ruled_out.is_empty() {
                 <section>
-                    <h3>{ scene.say(Text::WhyPending) }</h3>
+                    <h3>{ scene.translate(Text::WhyPending) }</h3>
                     { verdict_words(scene.ui.lang, &container.ruled_out) }
                 </section>
             }
             <section>
-                <h3>{ scene.say(Text::State) }</h3>
+                <h3>{ scene.translate(Text::State) }</h3>
                 <dl class="facts">
-                    { fact(scene.say(Text::SinceRow), stamp(container.since)) }
+                    { fact(scene.translate(Text::SinceRow), stamp(container.since)) }
                     if let Some(due) = container.due {
-                        { fact(scene.say(Text::GoesOnRow), format!("{} ({})", stamp(due), length(due.since(now)))) }
+                        { fact(scene.translate(Text::GoesOnRow), format!("{} ({})", stamp(due), length(due.since(now)))) }
                     }
-                    if let Some(reason) = container.stop { { fact(scene.say(Text::EndsBecauseRow), scene.say(stop_text(reason))) } }
-                    if let Some(node) = container.node { { fact(scene.say(Text::Node), scene.frame.node_name(node)) } }
-                    { fact(scene.say(Text::ImageRow), container.image.clone()) }
-                    { fact(scene.say(Text::RestartsRow), container.restarts.to_string()) }
-                    if container.failed_checks > 0 { { fact(scene.say(Text::FailedChecksRow), container.failed_checks.to_string()) } }
-                    { fact(scene.say(Text::AttemptRow), container.attempt.to_string()) }
-                    if !needs.is_empty() { { fact(scene.say(Text::NeedsRow), needs.join(", ")) } }
+                    if let Some(reason) = container.stop { { fact(scene.translate(Text::EndsBecauseRow), scene.translate(stop_text(reason))) } }
+                    if let Some(node) = container.node { { fact(scene.translate(Text::Node), scene.frame.node_name(node)) } }
+                    { fact(scene.translate(Text::ImageRow), container.image.clone()) }
+                    { fact(scene.translate(Text::RestartsRow), container.restarts.to_string()) }
+                    if container.failed_checks > 0 { { fact(scene.translate(Text::FailedChecksRow), container.failed_checks.to_string()) } }
+                    { fact(scene.translate(Text::AttemptRow), container.attempt.to_string()) }
+                    if !needs.is_empty() { { fact(scene.translate(Text::NeedsRow), needs.join(", ")) } }
                 </dl>
             </section>
         </>
@@ -100,13 +100,13 @@ pub fn state_class(container: &ContainerView) -> &'static str {
 /// Containers in rows, each of which can be looked at.
 pub(super) fn container_rows(scene: &Scene, containers: &[&ContainerView], with_service: bool) -> Html {
     if containers.is_empty() {
-        return html! { <p class="soft">{ scene.say(Text::Nobody) }</p> };
+        return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };
     }
     html! {
         <ol class="tasks">
             { for containers.iter().take(LISTED).map(|container| html! {
                 <li key={container.id.0}>
-                    <button data-testid={format!("container-{}", container.name)} onclick={scene.on(Command::Look(Subject::Container(container.id)))}>
+                    <button data-testid={format!("container-{}", container.name)} onclick={scene.on(Command::Select(Selected::Container(container.id)))}>
                         <span class={format!("crate c-{} {}", container.service.0 % 8, state_class(container))}></span>
                         <span>{ &container.name }</span>
                         <span class="soft">{ row_words(scene, container, with_service) }</span>
@@ -121,7 +121,7 @@ pub(super) fn container_rows(scene: &Scene, containers: &[&ContainerView], with_
 }
 
 fn row_words(scene: &Scene, container: &ContainerView, with_service: bool) -> String {
-    let status = scene.say(status_text(container.status));
+    let status = scene.translate(status_text(container.status));
     match (container.node, with_service) {
         (Some(node), false) => format!("{status} · {}", scene.frame.node_name(node)),
         _ => status.to_owned(),

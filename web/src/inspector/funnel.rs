@@ -49,7 +49,7 @@ pub(super) fn prospect(scene: &Scene, task: TaskId) -> Option<Html> {
     let funnel = scene.frame.session().prospect(task)?;
     let title = match funnel.chosen {
         Some(node) => scene.fill(Text::ProspectFits, &[&scene.frame.node_name(node)]),
-        None => scene.say(Text::ProspectNone).to_owned(),
+        None => scene.translate(Text::ProspectNone).to_owned(),
     };
     Some(html! {
         <article class="why" data-testid="prospect">
@@ -87,13 +87,13 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
     let left = funnel.stages.last().map_or(all, |stage| stage.left);
     let chosen = u32::from(funnel.chosen.is_some());
     html! {
-        <ol class="funnel-stages" aria-label={scene.say(Text::FunnelStages)}>
-            { bar("", scene.say(Text::FunnelNodes).to_owned(), all, String::new()) }
+        <ol class="funnel-stages" aria-label={scene.translate(Text::FunnelStages)}>
+            { bar("", scene.translate(Text::FunnelNodes).to_owned(), all, String::new()) }
             { for funnel.stages.iter().filter(|stage| stage.out > 0).map(|stage| {
-                bar("", scene.say(filter_text(stage.filter)).to_owned(), stage.left, out(stage.out))
+                bar("", scene.translate(filter_text(stage.filter)).to_owned(), stage.left, out(stage.out))
             }) }
-            { bar("scored", scene.say(Text::FunnelScored).to_owned(), left, String::new()) }
-            { bar("chosen", scene.say(Text::FunnelChosen).to_owned(), chosen, String::new()) }
+            { bar("scored", scene.translate(Text::FunnelScored).to_owned(), left, String::new()) }
+            { bar("chosen", scene.translate(Text::FunnelChosen).to_owned(), chosen, String::new()) }
         </ol>
     }
 }
@@ -122,10 +122,10 @@ fn scores(scene: &Scene, funnel: &FunnelView, which: &str) -> Html {
     all.truncate(SHOWN);
     let won = |node: NodeId| classes!((Some(node) == funnel.chosen).then_some("won"));
     html! {
-        <div class="funnel-scroll" tabindex="0" role="region" aria-label={format!("{} {which}", scene.say(Text::FunnelScores))}>
+        <div class="funnel-scroll" tabindex="0" role="region" aria-label={format!("{} {which}", scene.translate(Text::FunnelScores))}>
             <table data-testid="funnel-scores">
                 <thead><tr>
-                    <th scope="col">{ scene.say(Text::FunnelNode) }</th>
+                    <th scope="col">{ scene.translate(Text::FunnelNode) }</th>
                     { for all.iter().map(|it| html! {
                         <th scope="col" class={won(it.node)}>
                             { if Some(it.node) == funnel.chosen { "✓ " } else { "" } }{ scene.frame.node_name(it.node) }
@@ -136,14 +136,14 @@ fn scores(scene: &Scene, funnel: &FunnelView, which: &str) -> Html {
                     { for funnel.plugins.iter().map(|(plugin, weight)| html! {
                         <tr key={format!("{plugin:?}")}>
                             <th scope="row" title={format!("{plugin:?}")}>
-                                { scene.say(plugin_text(*plugin)) }<small>{ format!("× {weight}") }</small>
+                                { scene.translate(plugin_text(*plugin)) }<small>{ format!("× {weight}") }</small>
                             </th>
                             { for all.iter().map(|it| cell(it, *plugin, won(it.node))) }
                         </tr>
                     }) }
                 </tbody>
                 <tfoot><tr>
-                    <th scope="row">{ scene.say(Text::FunnelTotal) }</th>
+                    <th scope="row">{ scene.translate(Text::FunnelTotal) }</th>
                     { for all.iter().map(|it| html! { <td class={won(it.node)}><b>{ it.total }</b></td> }) }
                 </tr></tfoot>
             </table>
@@ -190,7 +190,7 @@ fn rejected(scene: &Scene, funnel: &FunnelView) -> Html {
         let more = of.len().saturating_sub(SHOWN);
         html! {
             <section key={format!("{filter:?}")}>
-                <h5>{ scene.say(filter_text(filter)) }<small>{ format!("{filter:?}") }</small></h5>
+                <h5>{ scene.translate(filter_text(filter)) }<small>{ format!("{filter:?}") }</small></h5>
                 <ul>
                     { for of.iter().take(SHOWN).map(|(node, reason)| html! {
                         <li key={node.0}><b>{ scene.frame.node_name(*node) }</b>{ " " }{ reason_text(scene.ui.lang, reason) }</li>

@@ -1,7 +1,7 @@
 //! Shared components of the inspector: headings, facts, verbs and lists.
 
-use crate::state::action::Situation;
-use crate::state::{Command, Scene, Subject};
+use crate::state::action::ActionContext;
+use crate::state::{Command, Scene, Selected};
 use switchyard::trace::Verdict;
 use switchyard::view::TaskView;
 use switchyard_picture::layout::card::Chip;
@@ -16,7 +16,7 @@ pub fn verdict_words(lang: Lang, ruled_out: &[(Verdict, u32)]) -> Html {
     html! {
         <ul class="reasons">
             { for ruled_out.iter().map(|(verdict, count)| html! {
-                <li key={format!("{verdict:?}")}><b>{ count }</b>{ " " }{ lang.say(verdict_text(*verdict)) }</li>
+                <li key={format!("{verdict:?}")}><b>{ count }</b>{ " " }{ lang.translate(verdict_text(*verdict)) }</li>
             }) }
         </ul>
     }
@@ -36,16 +36,16 @@ pub(super) fn fact(name: &'static str, value: impl Into<String>) -> Html {
 
 /// The verbs with these keys as buttons; those that are not allowed say why.
 pub(super) fn verbs(scene: &Scene, keys: &[&'static str]) -> Html {
-    let situation = Situation::of(&scene.frame, &scene.ui);
+    let situation = ActionContext::of(&scene.frame, &scene.ui);
     let buttons = keys.iter().filter_map(|key| verbs::action(key)).map(|action| {
         let rule = situation.command(action);
         let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", shown(key)));
-        let title = rule.as_ref().err().cloned().unwrap_or_else(|| format!("{}{keys}", scene.say(action.label)));
+        let title = rule.as_ref().err().cloned().unwrap_or_else(|| format!("{}{keys}", scene.translate(action.label)));
         let disabled = rule.is_err();
         let onclick = rule.map_or_else(|_| Callback::noop(), |command| scene.on(command));
         html! {
             <button key={action.key} class="plain boxed" {title} data-testid={action.key} aria-disabled={disabled.to_string()} {onclick}>
-                { scene.say(action.label) }
+                { scene.translate(action.label) }
             </button>
         }
     });
@@ -55,14 +55,14 @@ pub(super) fn verbs(scene: &Scene, keys: &[&'static str]) -> Html {
 /// A list of tasks, each of which can be looked at.
 pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
     if tasks.is_empty() {
-        return html! { <p class="soft">{ scene.say(Text::Nobody) }</p> };
+        return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };
     }
     let now = scene.frame.view.now;
     html! {
         <ol class="tasks">
             { for tasks.iter().take(12).map(|task| html! {
                 <li key={task.id.0}>
-                    <button onclick={scene.on(Command::Look(Subject::Task(task.id)))}>
+                    <button onclick={scene.on(Command::Select(Selected::Task(task.id)))}>
                         <span class={format!("chip c-{}", Chip::of(task, now).class)}></span>
                         <span>{ &task.name }</span>
                         <span class="soft">{ length(task.remaining) }</span>

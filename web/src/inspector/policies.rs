@@ -30,10 +30,10 @@ pub fn policies(scene: &Scene) -> Html {
         Binding::Early => Text::BindingEarly,
         Binding::Late => Text::BindingLate,
     };
-    let emit = scene.emit.reform(Command::Act);
+    let emit = scene.emit.reform(Command::ApplyInput);
     html! {
         <section class="policies">
-            <h3>{ scene.say(Text::Policies) }</h3>
+            <h3>{ scene.translate(Text::Policies) }</h3>
             <Chooser of={PolicyFamily::Queue} policy={view.queue_policy.clone()} {lang} emit={emit.clone()} />
             { own(scene, Role::Queue) }
             <Chooser of={PolicyFamily::Balance} policy={view.balance_policy.clone()} {lang} emit={emit.clone()} />
@@ -44,9 +44,9 @@ pub fn policies(scene: &Scene) -> Html {
             }
             <Chooser of={PolicyFamily::Predict} policy={view.predict_policy.clone()} {lang} emit={emit.clone()} />
             if scene.frame.session().scenario().suits(Role::Autoscaler) {
-                <div class="field"><span>{ scene.say(Text::ScriptAutoscaler) }</span>{ own(scene, Role::Autoscaler) }</div>
+                <div class="field"><span>{ scene.translate(Text::ScriptAutoscaler) }</span>{ own(scene, Role::Autoscaler) }</div>
             }
-            <p class="soft">{ scene.say(binding) }</p>
+            <p class="soft">{ scene.translate(binding) }</p>
             if view.predict_policy.key == "exact" {
                 { verbs(scene, &["race"]) }
             } else {
@@ -179,7 +179,7 @@ pub fn Chooser(props: &Props) -> Html {
     html! {
         <div class="policy">
             <label class="field">
-                <span>{ lang.say(label) }</span>
+                <span>{ lang.translate(label) }</span>
                 <select data-testid={id.clone()} {onchange}>
                     { for table.choices.iter().map(|(key, name)| html! {
                         <option key={*key} value={*key} selected={*key == policy.key}>{ *name }</option>
@@ -190,7 +190,7 @@ pub fn Chooser(props: &Props) -> Html {
             if *picked || prefix.is_none() {
                 { for fields }
             } else if !table.params.is_empty() {
-                <details class="params"><summary>{ lang.say(Text::Parameters) }</summary>{ for fields }</details>
+                <details class="params"><summary>{ lang.translate(Text::Parameters) }</summary>{ for fields }</details>
             }
         </div>
     }

@@ -32,7 +32,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let abilities =
         scene.frame.session().scenario().control.as_ref().and_then(ControlPolicy::abilities).unwrap_or_default();
     let about = match health {
-        Some(health) => scene.say(health).to_owned(),
+        Some(health) => scene.translate(health).to_owned(),
         None => words.fill(Text::RoleInTerm, &[words.role(node), &words.label(node.replica.current_term)]),
     };
     let toggles: &[&'static str] = match node.health {
@@ -56,7 +56,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
             if abilities.membership { { members(scene, node) } }
             if node.health == Health::Up || node.health == Health::Slow {
                 <section>
-                    <h3>{ scene.say(Text::Reads) }</h3>
+                    <h3>{ scene.translate(Text::Reads) }</h3>
                     { verbs(scene, &["read-stale", "read-index", "read-lease"]) }
                 </section>
             }
@@ -67,7 +67,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
                 if node.health != Health::Crashed { { in_memory(scene, node) } }
             }
             <section>
-                <h3>{ scene.say(Text::Why) }</h3>
+                <h3>{ scene.translate(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
             </section>
         </>
@@ -89,13 +89,13 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
             (text, &["remove-member", "remove-jointly"])
         }
         () if members.learners.contains(node.id) => {
-            (scene.say(Text::MemberLearner).to_owned(), &["promote", "promote-jointly", "remove-member"])
+            (scene.translate(Text::MemberLearner).to_owned(), &["promote", "promote-jointly", "remove-member"])
         }
-        () => (scene.say(Text::MemberOutside).to_owned(), &["add-learner", "promote", "promote-jointly"]),
+        () => (scene.translate(Text::MemberOutside).to_owned(), &["add-learner", "promote", "promote-jointly"]),
     };
     html! {
         <section data-testid="members">
-            <h3>{ scene.say(Text::Membership) }</h3>
+            <h3>{ scene.translate(Text::Membership) }</h3>
             <p class="soft">{ text }</p>
             { verbs(scene, verbs_of_it) }
         </section>
@@ -107,13 +107,13 @@ fn own_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html {
     let field = |(name, value): &(&'static str, Datum)| fact(name, datum(&scene.frame, scene.ui.lang, value));
     let timers = [(Text::ElectionIn, &node.election), (Text::Lease, &node.lease)].into_iter();
     let timers = timers.filter_map(|(name, timer)| {
-        Some(fact(scene.say(name), length(timer.as_ref()?.due.since(scene.frame.view.now))))
+        Some(fact(scene.translate(name), length(timer.as_ref()?.due.since(scene.frame.view.now))))
     });
     html! {
         <>
-            <section><h3>{ scene.say(Text::OnDisk) }</h3><dl class="facts">{ for details.durable.iter().map(field) }</dl></section>
+            <section><h3>{ scene.translate(Text::OnDisk) }</h3><dl class="facts">{ for details.durable.iter().map(field) }</dl></section>
             if node.health != Health::Crashed {
-                <section><h3>{ scene.say(Text::InMemory) }</h3><dl class="facts">{ for details.volatile.iter().map(field).chain(timers) }</dl></section>
+                <section><h3>{ scene.translate(Text::InMemory) }</h3><dl class="facts">{ for details.volatile.iter().map(field).chain(timers) }</dl></section>
             }
         </>
     }
@@ -121,8 +121,9 @@ fn own_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html {
 
 fn on_disk(scene: &Scene, node: &ControlView) -> Html {
     let replica = &node.replica;
-    let voted =
-        replica.voted_for.map_or_else(|| scene.say(Text::NobodyYet).to_owned(), |id| scene.frame.replica_name(id));
+    let voted = replica
+        .voted_for
+        .map_or_else(|| scene.translate(Text::NobodyYet).to_owned(), |id| scene.frame.replica_name(id));
     let count = (replica.last_index.0 + 1).saturating_sub(replica.first_index.0).to_string();
     let corrupted: Vec<_> = node.disk_corrupted.iter().map(ToString::to_string).collect();
     let last = replica.log_terms.last().map_or_else(String::new, |term| {
@@ -130,14 +131,14 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
     });
     html! {
         <section>
-            <h3>{ scene.say(Text::OnDisk) }</h3>
+            <h3>{ scene.translate(Text::OnDisk) }</h3>
             <dl class="facts">
                 { fact("currentTerm", replica.current_term.to_string()) }
                 { fact("votedFor", voted) }
                 { fact("log", format!("{}{last}", scene.fill(Text::Entries, &[&count]))) }
-                if !corrupted.is_empty() { { fact(scene.say(Text::CorruptedEntries), corrupted.join(", ")) } }
+                if !corrupted.is_empty() { { fact(scene.translate(Text::CorruptedEntries), corrupted.join(", ")) } }
                 if node.disk_lies > 0 {
-                    { fact(scene.say(Text::DiskLies), scene.fill(Text::DiskOwes, &[&node.disk_owes.to_string()])) }
+                    { fact(scene.translate(Text::DiskLies), scene.fill(Text::DiskOwes, &[&node.disk_owes.to_string()])) }
                 }
                 if let Some((index, term)) = replica.snapshot {
                     { fact("snapshot", scene.fill(Text::UpTo, &[&index.to_string(), &term.to_string()])) }
@@ -158,21 +159,21 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
     });
     let ballots = ballots.collect::<Vec<_>>().join("  ");
     let leader =
-        replica.leader.map_or_else(|| scene.say(Text::NobodyYet).to_owned(), |id| scene.frame.replica_name(id));
+        replica.leader.map_or_else(|| scene.translate(Text::NobodyYet).to_owned(), |id| scene.frame.replica_name(id));
     let left = node.election.as_ref().map(|timer| timer.due.since(scene.frame.view.now));
     html! {
         <section>
-            <h3>{ scene.say(Text::InMemory) }</h3>
+            <h3>{ scene.translate(Text::InMemory) }</h3>
             <dl class="facts">
                 { fact("commitIndex", replica.commit_index.to_string()) }
                 { fact("lastApplied", replica.last_applied.to_string()) }
-                if campaign { { fact(scene.say(Text::Votes), ballots) } }
-                if replica.role != Role::Leader { { fact(scene.say(Text::KnownLeader), leader) } }
-                { fact(scene.say(Text::SessionsRow), node.sessions.to_string()) }
-                if !node.delay.is_zero() { { fact(scene.say(Text::TakesEach), length(node.delay)) } }
-                if node.unread > 0 { { fact(scene.say(Text::Unread), node.unread.to_string()) } }
-                if let Some(left) = left { { fact(scene.say(Text::ElectionIn), length(left)) } }
-                { fact(scene.say(Text::Voters), names(replica.membership.voters)) }
+                if campaign { { fact(scene.translate(Text::Votes), ballots) } }
+                if replica.role != Role::Leader { { fact(scene.translate(Text::KnownLeader), leader) } }
+                { fact(scene.translate(Text::SessionsRow), node.sessions.to_string()) }
+                if !node.delay.is_zero() { { fact(scene.translate(Text::TakesEach), length(node.delay)) } }
+                if node.unread > 0 { { fact(scene.translate(Text::Unread), node.unread.to_string()) } }
+                if let Some(left) = left { { fact(scene.translate(Text::ElectionIn), length(left)) } }
+                { fact(scene.translate(Text::Voters), names(replica.membership.voters)) }
                 { for replica.peers.iter().map(|peer| html! {
                     <div key={peer.id.0}>
                         <dt>{ scene.frame.replica_name(peer.id) }</dt>

@@ -16,7 +16,7 @@ use yew::{Callback, Event, Html, html};
 /// The section of the inspector: folded in a run that uses none of it.
 pub fn section(scene: &Scene) -> Html {
     let (view, session) = (scene.frame.view.metrics.resilience.as_ref(), scene.frame.session());
-    let form = Form { lang: scene.ui.lang, prefix: "", emit: scene.emit.reform(Command::Act) };
+    let form = Form { lang: scene.ui.lang, prefix: "", emit: scene.emit.reform(Command::ApplyInput) };
     let errors = view.map(|view| view.errors.clone()).unwrap_or_default();
     let rate = form.field(
         Text::ErrorRate,
@@ -29,7 +29,7 @@ pub fn section(scene: &Scene) -> Html {
     );
     html! {
         <details class="policies safeguards" data-testid="safeguards" open={view.is_some()}>
-            <summary><h3>{ scene.say(Text::Resilience) }</h3></summary>
+            <summary><h3>{ scene.translate(Text::Resilience) }</h3></summary>
             { resilience::styles() }
             { own(scene, Role::Retry) }
             { form.all(view.map_or(&session.scenario().policies, |view| &view.policies), session.scenario().redundancy.is_some()) }
@@ -120,7 +120,7 @@ impl Form<'_> {
         input: Rc<dyn Fn(Value) -> Option<Input>>,
     ) -> Html {
         let set = when(&self.emit, move |value| input(value));
-        html! { <label class="field"><span>{ self.lang.say(label) }</span>{ control(&format!("{}client", self.prefix), param, value, &set) }</label> }
+        html! { <label class="field"><span>{ self.lang.translate(label) }</span>{ control(&format!("{}client", self.prefix), param, value, &set) }</label> }
     }
 
     /// A chooser for each policy in force, and an empty one while there is room for another.
@@ -161,7 +161,7 @@ impl Form<'_> {
         edit: &Callback<Edit>,
     ) -> Html {
         let (lang, key) = (self.lang, own.map_or("", |own| own.key));
-        let choices = empty.map(|text| ("", lang.say(text))).into_iter().chain(table.choices.iter().copied());
+        let choices = empty.map(|text| ("", lang.translate(text))).into_iter().chain(table.choices.iter().copied());
         let values = own.map_or(&[][..], |own| &own.params);
         let field = |(param, (_, value)): (&'static Param, &(&str, Value))| {
             html! {
@@ -172,14 +172,14 @@ impl Form<'_> {
         };
         html! {
             <div class="policy">
-                <label class="field"><span>{ lang.say(label) }</span>
+                <label class="field"><span>{ lang.translate(label) }</span>
                     <select data-testid={id.clone()} onchange={when(edit, |event: Event| browser::choice(&event).map(Edit::Key))}>
                         { for choices.map(|(value, name)| html! { <option key={format!("{key}/{value}")} {value} selected={value == key}>{ name }</option> }) }
                     </select>
                     if own.is_some() { <small>{ table.summary }</small> }
                 </label>
                 if !values.is_empty() {
-                    <details class="params"><summary>{ lang.say(Text::Parameters) }</summary>{ for table.params.iter().zip(values).map(field) }</details>
+                    <details class="params"><summary>{ lang.translate(Text::Parameters) }</summary>{ for table.params.iter().zip(values).map(field) }</details>
                 }
             </div>
         }

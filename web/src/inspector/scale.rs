@@ -78,13 +78,13 @@ impl Component for Scale {
             let value =
                 event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse::<usize>().ok());
             if let Some(size) = value.and_then(|place| SIZES.get(place)) {
-                emit.emit(Command::Scale(*size));
+                emit.emit(Command::OpenScaled(*size));
             }
         };
         let (count, open) = (workers.to_string(), self.open);
         html! {
             <section class="scale" data-testid="scale">
-                <h3>{ scene.say(Text::ScaleTitle) }</h3>
+                <h3>{ scene.translate(Text::ScaleTitle) }</h3>
                 <label class="field">
                     <span>{ scene.fill(Text::ScaleWorkers, &[&count]) }</span>
                     <Draft value={place.to_string()}>
@@ -93,7 +93,7 @@ impl Component for Scale {
                     </Draft>
                 </label>
                 <details ontoggle={cx.link().callback(move |_| Msg::Open(!open))} open={open}>
-                    <summary data-testid="cost">{ scene.say(Text::CostTitle) }</summary>
+                    <summary data-testid="cost">{ scene.translate(Text::CostTitle) }</summary>
                     if self.open { { self.curve(scene, *workers) } }
                 </details>
             </section>
@@ -138,10 +138,10 @@ impl Scale {
         html! {
             <figure class="cost">
                 <figcaption>
-                    <span class="key all">{ scene.say(Text::CostAll) }</span>
-                    <span class="key heartbeats">{ scene.say(Text::CostHeartbeats) }</span>
-                    <span class="key tasks">{ scene.say(Text::CostTasks) }</span>
-                    <span class="key consensus">{ scene.say(Text::CostConsensus) }</span>
+                    <span class="key all">{ scene.translate(Text::CostAll) }</span>
+                    <span class="key heartbeats">{ scene.translate(Text::CostHeartbeats) }</span>
+                    <span class="key tasks">{ scene.translate(Text::CostTasks) }</span>
+                    <span class="key consensus">{ scene.translate(Text::CostConsensus) }</span>
                 </figcaption>
                 <svg viewBox={format!("0 -6 {width} {}", height + 24.0)} role="img" aria-label={scene.fill(Text::CostLabel, &[&said])} data-testid="cost-curve" data-points={self.costs.len().to_string()}>
                     { for [0, 1, 2, 3, 4, 5].into_iter().map(up_label) }

@@ -27,26 +27,26 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
         move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(submit) = read(&class, &count, &work) {
-                emit.emit(Command::Act(Input::Submit(submit)));
+                emit.emit(Command::ApplyInput(Input::Submit(submit)));
             }
         }
     };
     html! {
         <form class="submit" {onsubmit}>
-            <label class="field"><span>{ lang.say(Text::Class) }</span>
+            <label class="field"><span>{ lang.translate(Text::Class) }</span>
                 <select ref={class}>
                     { for classes.iter().enumerate().map(|(place, (name, shown))| html! {
                         <option key={name.clone()} value={name.clone()} selected={place == 0}>{ shown }</option>
                     }) }
                 </select>
             </label>
-            <label class="field"><span>{ lang.say(Text::HowMany) }</span>
+            <label class="field"><span>{ lang.translate(Text::HowMany) }</span>
                 <input ref={count} type="number" min="1" max={MOST.to_string()} value="5" />
             </label>
-            <label class="field"><span>{ lang.say(Text::WorkEach) }</span>
+            <label class="field"><span>{ lang.translate(Text::WorkEach) }</span>
                 <input ref={work} type="text" value="1s" pattern="[0-9.]+ ?(us|ms|s|m|h|d)?" />
             </label>
-            <button class="plain boxed" data-testid="submit">{ lang.say(Text::Submit) }</button>
+            <button class="plain boxed" data-testid="submit">{ lang.translate(Text::Submit) }</button>
         </form>
     }
 }

@@ -25,8 +25,8 @@ pub(super) fn system(scene: &Scene) -> Html {
     let key = scene.ui.builtin.and_then(|place| library::builtins().nth(place)).map_or("", |(key, _)| key);
     let title = scenario_title(lang, key).map_or_else(|| scene.frame.session().scenario().title.clone(), str::to_owned);
     let summary = whole_summary(scene);
-    let title = if title.is_empty() { scene.say(Text::System).to_owned() } else { title };
-    let summary = if summary.is_empty() { scene.say(Text::SystemHint).to_owned() } else { summary };
+    let title = if title.is_empty() { scene.translate(Text::System).to_owned() } else { title };
+    let summary = if summary.is_empty() { scene.translate(Text::SystemHint).to_owned() } else { summary };
     let view = &scene.frame.view;
     let works = has_work(scene);
     html! {
@@ -53,23 +53,23 @@ fn has_work(scene: &Scene) -> bool {
 /// What tells two runs apart. Only while time stands still: it changes with every event.
 fn fingerprint(scene: &Scene) -> Html {
     let said = match scene.frame.playing {
-        true => html! { <p class="soft">{ scene.say(Text::FingerprintPaused) }</p> },
+        true => html! { <p class="soft">{ scene.translate(Text::FingerprintPaused) }</p> },
         false => {
             let value = format!("{:016x}", scene.frame.session().fingerprint().value());
             html! {
                 <p class="fingerprint"><code data-testid="fingerprint">{ value }</code>
-                    <small>{ scene.say(Text::FingerprintHint) }</small></p>
+                    <small>{ scene.translate(Text::FingerprintHint) }</small></p>
             }
         }
     };
-    html! { <section><h3>{ scene.say(Text::Fingerprint) }</h3>{ said }</section> }
+    html! { <section><h3>{ scene.translate(Text::Fingerprint) }</h3>{ said }</section> }
 }
 
 /// The gateway.
 pub(super) fn gateway(scene: &Scene) -> Html {
     html! {
         <>
-            { heading(scene.say(Text::GatewayTitle), scene.say(Text::GatewayHint)) }
+            { heading(scene.translate(Text::GatewayTitle), scene.translate(Text::GatewayHint)) }
             { verbs(scene, &["isolate", "impair", "heal"]) }
             { policies(scene) }
             { actions(scene) }
@@ -81,7 +81,7 @@ pub(super) fn gateway(scene: &Scene) -> Html {
 pub(super) fn control(scene: &Scene) -> Html {
     html! {
         <>
-            { heading(scene.say(Text::ControlPlane), scene.say(Text::ControlHint)) }
+            { heading(scene.translate(Text::ControlPlane), scene.translate(Text::ControlHint)) }
             if !scene.frame.view.services.is_empty() { { containers(scene) } }
             if has_work(scene) {
                 { tally(scene) }
@@ -96,10 +96,10 @@ fn actions(scene: &Scene) -> Html {
     let classes: Vec<_> = scene.frame.view.classes.iter().map(shown).collect();
     html! {
         <section>
-            <h3>{ scene.say(Text::Actions) }</h3>
+            <h3>{ scene.translate(Text::Actions) }</h3>
             { verbs(scene, if scene.frame.view.control.is_empty() { &["add-worker"] } else { CONTROL_VERBS }) }
             if !classes.is_empty() {
-                <h3>{ scene.say(Text::SubmitTasks) }</h3>
+                <h3>{ scene.translate(Text::SubmitTasks) }</h3>
                 <SubmitForm {classes} lang={scene.ui.lang} emit={scene.emit.clone()} />
             }
         </section>
@@ -139,7 +139,7 @@ fn promises(scene: &Scene) -> Html {
     let excuses = if broken.is_some() { excuses(&scene.frame, lang) } else { Vec::new() };
     html! {
         <section>
-            <h3>{ scene.say(Text::Promises) }</h3>
+            <h3>{ scene.translate(Text::Promises) }</h3>
             <ul class="promises" data-testid="promises">
                 { for Invariant::ALL.into_iter().filter(is_made).map(|invariant| {
                     let (class, sign, state) = match broken == Some(invariant) {
@@ -147,18 +147,18 @@ fn promises(scene: &Scene) -> Html {
                         false => ("holds", "✓", Text::PromiseHolds),
                     };
                     html! {
-                        <li class={class} title={scene.say(state)}>
-                            <span aria-hidden="true">{ sign }</span>{ scene.say(promise_text(invariant)) }
-                            <span class="unseen">{ scene.say(state) }</span>
+                        <li class={class} title={scene.translate(state)}>
+                            <span aria-hidden="true">{ sign }</span>{ scene.translate(promise_text(invariant)) }
+                            <span class="unseen">{ scene.translate(state) }</span>
                         </li>
                     }
                 }) }
             </ul>
             if let Some(said) = said {
                 <p class="breach" data-testid="breach">
-                    { said }{ lang.say(Text::FullStop) }{ for excuses.iter().map(|excuse| format!(" {excuse}")) }
+                    { said }{ lang.translate(Text::FullStop) }{ for excuses.iter().map(|excuse| format!(" {excuse}")) }
                     if let Some(at) = view.broken_at {
-                        { " " }<button class="link" onclick={scene.on(Command::Visit(at))}>{ scene.say(Text::BreachSee) }</button>
+                        { " " }<button class="link" onclick={scene.on(Command::ExplainEvent(at))}>{ scene.translate(Text::BreachSee) }</button>
                     }
                 </p>
             }
@@ -185,16 +185,16 @@ fn messages(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     let name = |at: Site| site(&scene.frame, lang, at);
     let verb = |input: Input, text: Text, about: &str| {
-        let label = format!("{} · {about}", scene.say(text));
-        html! { <button class="link" aria-label={label} onclick={scene.on(Command::Act(input))}>{ scene.say(text) }</button> }
+        let label = format!("{} · {about}", scene.translate(text));
+        html! { <button class="link" aria-label={label} onclick={scene.on(Command::ApplyInput(input))}>{ scene.translate(text) }</button> }
     };
     html! {
         <section data-testid="messages">
-            <h3>{ scene.say(Text::OnTheWay) }</h3>
+            <h3>{ scene.translate(Text::OnTheWay) }</h3>
             <ul class="flights">
                 { for shown.into_iter().map(|message| {
                     let task = message.task.map_or_else(String::new, |(task, _)| format!(" {}", scene.frame.task_name(task)));
-                    let held = if message.due == Time::NEVER { scene.say(Text::IsHeld) } else { "" };
+                    let held = if message.due == Time::NEVER { scene.translate(Text::IsHeld) } else { "" };
                     let (what, from, to) = (message_name(lang, message.what), name(message.from), name(message.to));
                     let about = format!("{what}{task} {from} → {to}{held}");
                     html! {
@@ -227,7 +227,7 @@ fn containers(scene: &Scene) -> Html {
     ];
     html! {
         <section>
-            <h3>{ scene.say(Text::Containers) }</h3>
+            <h3>{ scene.translate(Text::Containers) }</h3>
             <dl class="facts tally">
                 { for lines.map(|(key, name, count)| html! {
                     <div key={key}><dt>{ term(scene, name) }</dt><dd data-testid={format!("containers-{key}")}>{ count }</dd></div>
@@ -256,13 +256,13 @@ fn tally(scene: &Scene) -> Html {
     ];
     html! {
         <section>
-            <h3>{ scene.say(Text::Tasks) }</h3>
+            <h3>{ scene.translate(Text::Tasks) }</h3>
             <dl class="facts tally">
                 { for lines.map(|(key, name, count)| html! {
-                    <div key={key}><dt>{ scene.say(name) }</dt><dd data-testid={format!("tally-{key}")}>{ count }</dd></div>
+                    <div key={key}><dt>{ scene.translate(name) }</dt><dd data-testid={format!("tally-{key}")}>{ count }</dd></div>
                 }) }
                 if !scene.frame.view.control.is_empty() {
-                    <div><dt>{ scene.say(Text::Unavailable) }</dt><dd data-testid="unavailable">{ numbers::length(unavailable) }</dd></div>
+                    <div><dt>{ scene.translate(Text::Unavailable) }</dt><dd data-testid="unavailable">{ numbers::length(unavailable) }</dd></div>
                 }
             </dl>
         </section>

@@ -43,12 +43,12 @@ pub(super) fn TaskStory(props: &Props) -> Html {
         <>
             { detail.as_ref().map_or_else(|| heading(&name, ""), |detail| summary(scene, &name, detail)) }
             <section>
-                <h3>{ scene.say(Text::Why) }</h3>
+                <h3>{ scene.translate(Text::Why) }</h3>
                 { prospect.clone() }
                 if prospect.is_none() || decided { { reasons(scene, &seen) } }
             </section>
             <section>
-                <h3>{ scene.say(Text::History) }</h3>
+                <h3>{ scene.translate(Text::History) }</h3>
                 { history(scene, &seen) }
             </section>
         </>
@@ -58,14 +58,15 @@ pub(super) fn TaskStory(props: &Props) -> Html {
 fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
     let node = detail.node.map_or_else(String::new, |node| scene.frame.node_name(node));
     let status = match detail.status {
-        TaskStatus::Waiting => scene.say(Text::StatusWaiting).to_owned(),
+        TaskStatus::Waiting => scene.translate(Text::StatusWaiting).to_owned(),
         TaskStatus::Assigned => scene.fill(Text::StatusAssigned, &[&node]),
-        TaskStatus::Completed => scene.say(Text::StatusCompleted).to_owned(),
-        TaskStatus::Rejected => scene.say(Text::StatusRejected).to_owned(),
+        TaskStatus::Completed => scene.translate(Text::StatusCompleted).to_owned(),
+        TaskStatus::Rejected => scene.translate(Text::StatusRejected).to_owned(),
     };
     let task = &detail.task;
     let needs = [(Text::Cpu, 0), (Text::Memory, 1), (Text::Disk, 2)].into_iter().filter(|(_, n)| task.demand[*n] > 0.0);
-    let needs: Vec<_> = needs.map(|(name, n)| format!("{} {}", short(task.demand[n], 2), scene.say(name))).collect();
+    let needs: Vec<_> =
+        needs.map(|(name, n)| format!("{} {}", short(task.demand[n], 2), scene.translate(name))).collect();
     html! {
         <>
             <header class="subject">
@@ -73,22 +74,22 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
                 <p>{ scene.frame.class_name(scene.ui.lang, task.class) }{ " · " }{ status }</p>
             </header>
             <section>
-                <h3>{ scene.say(Text::State) }</h3>
+                <h3>{ scene.translate(Text::State) }</h3>
                 <dl class="facts">
-                    { fact(scene.say(Text::ArrivalRow), stamp(task.arrival)) }
-                    { fact(scene.say(Text::WorkRow), length(task.work)) }
-                    { fact(scene.say(Text::RemainingRow), length(task.remaining)) }
-                    if task.predicted != task.work { { fact(scene.say(Text::PredictedRow), length(task.predicted)) } }
-                    { fact(scene.say(Text::NeedsRow), needs.join(", ")) }
-                    { fact(scene.say(Text::PriorityRow), task.priority.to_string()) }
-                    if let Some(key) = &detail.key { { fact(scene.say(Text::KeyRow), key.clone()) } }
-                    if task.deadline != Time::NEVER { { fact(scene.say(Text::DeadlineRow), stamp(task.deadline)) } }
-                    { fact(scene.say(Text::AttemptRow), task.attempt.to_string()) }
-                    if let Some(at) = detail.first_run { { fact(scene.say(Text::FirstRunRow), stamp(at)) } }
-                    if let Some(until) = detail.blocked { { fact(scene.say(Text::IoUntilRow), stamp(until)) } }
+                    { fact(scene.translate(Text::ArrivalRow), stamp(task.arrival)) }
+                    { fact(scene.translate(Text::WorkRow), length(task.work)) }
+                    { fact(scene.translate(Text::RemainingRow), length(task.remaining)) }
+                    if task.predicted != task.work { { fact(scene.translate(Text::PredictedRow), length(task.predicted)) } }
+                    { fact(scene.translate(Text::NeedsRow), needs.join(", ")) }
+                    { fact(scene.translate(Text::PriorityRow), task.priority.to_string()) }
+                    if let Some(key) = &detail.key { { fact(scene.translate(Text::KeyRow), key.clone()) } }
+                    if task.deadline != Time::NEVER { { fact(scene.translate(Text::DeadlineRow), stamp(task.deadline)) } }
+                    { fact(scene.translate(Text::AttemptRow), task.attempt.to_string()) }
+                    if let Some(at) = detail.first_run { { fact(scene.translate(Text::FirstRunRow), stamp(at)) } }
+                    if let Some(until) = detail.blocked { { fact(scene.translate(Text::IoUntilRow), stamp(until)) } }
                     if let Some(at) = detail.completed {
-                        { fact(scene.say(Text::DoneRow), stamp(at)) }
-                        { fact(scene.say(Text::TurnaroundRow), length(at.since(task.arrival))) }
+                        { fact(scene.translate(Text::DoneRow), stamp(at)) }
+                        { fact(scene.translate(Text::TurnaroundRow), length(at.since(task.arrival))) }
                     }
                 </dl>
             </section>
@@ -100,7 +101,7 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
 pub(super) fn reasons(scene: &Scene, seen: &[Seq]) -> Html {
     let past: Vec<_> = seen.iter().copied().filter(|seq| is_decision(scene, *seq)).collect();
     if past.is_empty() {
-        return html! { <p class="soft">{ scene.say(Text::NoWhyYet) }</p> };
+        return html! { <p class="soft">{ scene.translate(Text::NoWhyYet) }</p> };
     }
     html! { { for past.into_iter().rev().take(DECISIONS).map(|seq| why::card(scene, seq)) } }
 }
@@ -122,7 +123,7 @@ pub(super) fn history(scene: &Scene, seen: &[Seq]) -> Html {
                 let picked = scene.ui.event == Some(event.seq);
                 html! {
                     <li key={event.seq.0} class={classes!(future.then_some("future"), picked.then_some("picked"))}>
-                        <button onclick={scene.on(Command::Visit(event.seq))}>
+                        <button onclick={scene.on(Command::ExplainEvent(event.seq))}>
                             <time>{ stamp(event.at) }</time>
                             <span>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
                         </button>

@@ -9,7 +9,7 @@ use switchyard::place::Place;
 use switchyard::policy::{Family, Measure};
 use switchyard::queue::{Queue, level_of};
 use switchyard::script;
-use switchyard::trace::{Candidate, Event, EventKind, Rule, Verdict, Who, Why};
+use switchyard::trace::{Candidate, CandidateId, DecisionReason, Event, EventKind, Rule, Verdict};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::numbers::{length, scripted, short, stamp};
 use switchyard_picture::text::{Lang, Text, policy_name};
@@ -23,7 +23,7 @@ const SHOWN: usize = 8;
 const BRIEF: usize = 4;
 
 /// The decision in an event, if it holds one.
-pub fn decision(kind: &EventKind) -> Option<Why> {
+pub fn decision(kind: &EventKind) -> Option<DecisionReason> {
     match kind {
         EventKind::TaskAssigned { why, .. }
         | EventKind::TaskStarted { why, .. }
@@ -41,27 +41,27 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     let Some(event) = session.trace().get(seq) else { return html! {} };
     let (rule, among, candidates) = match (&event.kind, decision(&event.kind)) {
         (_, Some(why)) => {
-            let rule = Ruling::of(scene.ui.lang, why.rule);
+            let rule = RuleText::of(scene.ui.lang, why.rule);
             (rule, among(scene.ui.lang, why.among), session.trace().candidates(seq).copied().collect())
         }
         (EventKind::Consensus { note }, None) => {
-            (Ruling { name: "", source: raft::source(note), scale: None }, String::new(), Vec::new())
+            (RuleText { name: "", source: raft::source(note), scale: None }, String::new(), Vec::new())
         }
         (EventKind::Protocol { .. }, None) => {
             let source = session.scenario().control.as_ref().map_or("", |control| control.entry().source);
-            (Ruling { name: "", source, scale: None }, String::new(), Vec::new())
+            (RuleText { name: "", source, scale: None }, String::new(), Vec::new())
         }
         (EventKind::Resilience(what), None) => {
             let [name, source] = incident::rule(scene.ui.lang, **what).unwrap_or_default();
-            (Ruling { name, source, scale: None }, String::new(), Vec::new())
+            (RuleText { name, source, scale: None }, String::new(), Vec::new())
         }
         (EventKind::SubmitRepeated { .. }, None) => {
             let source = "Ongaro, dissertation, section 6.3";
-            (Ruling { name: "", source, scale: None }, String::new(), Vec::new())
+            (RuleText { name: "", source, scale: None }, String::new(), Vec::new())
         }
         (EventKind::ReadAnswered { .. } | EventKind::ReadRefused { .. }, None) => {
             let source = "Ongaro, dissertation, section 6.4";
-            (Ruling { name: "", source, scale: None }, String::new(), Vec::new())
+            (RuleText { name: "", source, scale: None }, String::new(), Vec::new())
         }
         (
             EventKind::Fenced { .. }
@@ -71,7 +71,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
             | EventKind::ContainerBackedOff { .. }
             | EventKind::ContainerStopping { .. },
             None,
-        ) => (Ruling { name: "", source: "", scale: None }, String::new(), Vec::new()),
+        ) => (RuleText { name: "", source: "", scale: None }, String::new(), Vec::new()),
         _ => return html! {},
     };
     let among_all = decision(&event.kind).map_or(0, |why| why.among);
@@ -88,7 +88,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
                 { table(scene, &rule, &candidates, among_all) }
             }
             <p class="source">
-                <button class="link" onclick={scene.on(Command::Visit(seq))}>{ format!("{} · {seq}", stamp(event.at)) }</button>
+                <button class="link" onclick={scene.on(Command::ExplainEvent(seq))}>{ format!("{} · {seq}", stamp(event.at)) }</button>
                 { cause(scene, event) }
                 { source(scene.ui.lang, rule.source) }
             </p>
@@ -102,7 +102,7 @@ pub fn brief(scene: &Scene, seq: Seq) -> Option<(String, String)> {
     let session = frame.session();
     let event = session.trace().get(seq)?;
     let why = decision(&event.kind)?;
-    let rule = Ruling::of(lang, why.rule);
+    let rule = RuleText::of(lang, why.rule);
     let weighed = session.trace().candidates(seq).filter(|it| matches!(it.verdict, Verdict::Chosen | Verdict::Passed));
     let compared = weighed.take(BRIEF).filter_map(|candidate| {
         let sign = if candidate.verdict == Verdict::Chosen { " ✓" } else { "" };
@@ -115,17 +115,17 @@ pub fn brief(scene: &Scene, seq: Seq) -> Option<(String, String)> {
     Some((title(frame, lang, event), told))
 }
 
-fn who(frame: &Frame, lang: Lang, who: Who) -> String {
+fn who(frame: &Frame, lang: Lang, who: CandidateId) -> String {
     match who {
-        Who::Task(task) => frame.task_name(task),
-        Who::Node(node) => frame.node_name(node),
-        Who::Container(container) => frame.container_name(container),
-        Who::Bound => lang.say(Text::SearchBound).to_owned(),
+        CandidateId::Task(task) => frame.task_name(task),
+        CandidateId::Node(node) => frame.node_name(node),
+        CandidateId::Container(container) => frame.container_name(container),
+        CandidateId::Bound => lang.translate(Text::SearchBound).to_owned(),
     }
 }
 
 /// A rule in the reader's words.
-struct Ruling {
+struct RuleText {
     name: &'static str,
     source: &'static str,
     scale: Option<Scale>,
@@ -155,7 +155,7 @@ impl Scale {
     }
 }
 
-impl Ruling {
+impl RuleText {
     /// The policy at a place of its family; `numbers` is what a script of the family compares.
     fn of_policy<F: Family>(lang: Lang, place: u8, numbers: Text) -> Option<Self> {
         let entry = F::entry_at(place.into())?;
@@ -164,7 +164,7 @@ impl Ruling {
     }
 
     fn of(lang: Lang, rule: Rule) -> Self {
-        let plain = |text: Text| Self { name: lang.say(text), source: "", scale: None };
+        let plain = |text: Text| Self { name: lang.translate(text), source: "", scale: None };
         let known = |ruling: Option<Self>| ruling.unwrap_or(plain(Text::RuleOrder));
         match rule {
             Rule::Queue(place) => known(Self::of_policy::<Queue>(lang, place, Text::ScriptKey)),
@@ -175,7 +175,7 @@ impl Ruling {
             Rule::Inherited => plain(Text::RuleInherited),
             Rule::Batch => plain(Text::RuleBatch),
             Rule::Kube => Self {
-                name: lang.say(Text::RuleKube),
+                name: lang.translate(Text::RuleKube),
                 source: "kubernetes/kubernetes 1.33, pkg/scheduler",
                 scale: Some(Scale::Measured(Measure::Count)),
             },
@@ -209,27 +209,27 @@ fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
 fn among(lang: Lang, among: u32) -> String {
     let said = match among {
         0 => return String::new(),
-        1 => lang.say(Text::OnlyChoice).to_owned(),
+        1 => lang.translate(Text::OnlyChoice).to_owned(),
         count => lang.fill(Text::Among, &[&count.to_string()]),
     };
     format!(" · {said}")
 }
 
-fn table(scene: &Scene, rule: &Ruling, candidates: &[Candidate], among: u32) -> Html {
+fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], among: u32) -> Html {
     if candidates.is_empty() {
         return html! {};
     }
     let lang = scene.ui.lang;
-    let shown = candidates.iter().take(SHOWN).filter(|candidate| candidate.who != Who::Bound).count();
+    let shown = candidates.iter().take(SHOWN).filter(|candidate| candidate.who != CandidateId::Bound).count();
     let more = (among as usize).saturating_sub(shown);
     let row = |candidate: &Candidate| {
         let name = who(&scene.frame, lang, candidate.who);
         let (class, sign, said) = match candidate.verdict {
-            Verdict::Chosen => ("won", "✓", lang.say(Text::Chosen).to_owned()),
+            Verdict::Chosen => ("won", "✓", lang.translate(Text::Chosen).to_owned()),
             Verdict::Passed => ("", "", String::new()),
-            Verdict::Proved => ("bound", "✓", lang.say(Text::SearchProved).to_owned()),
+            Verdict::Proved => ("bound", "✓", lang.translate(Text::SearchProved).to_owned()),
             Verdict::Unproved => ("bound", "", gap(lang, rule.scale, candidates, candidate.score)),
-            other => ("out", "✕", lang.say(verdict_text(other)).to_owned()),
+            other => ("out", "✕", lang.translate(verdict_text(other)).to_owned()),
         };
         let score = match (candidate.verdict, rule.scale) {
             (Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved, Some(scale)) => {
@@ -258,8 +258,8 @@ fn table(scene: &Scene, rule: &Ruling, candidates: &[Candidate], among: u32) -> 
 
 /// What the numbers are; where a search has found a plan, they are about all of it.
 fn caption(lang: Lang, scale: Scale, candidates: &[Candidate]) -> String {
-    let said = lang.say(scale.name());
-    match candidates.iter().any(|candidate| candidate.who == Who::Bound) {
+    let said = lang.translate(scale.name());
+    match candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {
         true => lang.fill(Text::OfPlan, &[said]),
         false => said.to_owned(),
     }
@@ -270,13 +270,13 @@ fn gap(lang: Lang, scale: Option<Scale>, candidates: &[Candidate], bound: i64) -
     let chosen = candidates.iter().find(|candidate| candidate.verdict == Verdict::Chosen);
     match chosen.zip(scale) {
         Some((chosen, scale)) => lang.fill(Text::SearchGap, &[&scale.shown((chosen.score - bound).abs())]),
-        None => lang.say(Text::SearchUnproved).to_owned(),
+        None => lang.translate(Text::SearchUnproved).to_owned(),
     }
 }
 
 fn cause(scene: &Scene, event: &Event) -> Html {
     let Some(cause) = event.cause else { return html! {} };
-    html! { <>{ " ← " }<button class="link" onclick={scene.on(Command::Visit(cause))}>{ cause.to_string() }</button></> }
+    html! { <>{ " ← " }<button class="link" onclick={scene.on(Command::ExplainEvent(cause))}>{ cause.to_string() }</button></> }
 }
 
 fn source(lang: Lang, source: &'static str) -> Html {

@@ -27,8 +27,8 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         Health::Up => Text::Up,
     };
     let more = [(worker.suspected, Text::Suspected), (worker.cordoned, Text::Draining)].into_iter();
-    let more = more.filter(|(is, _)| *is).map(|(_, words)| scene.say(words));
-    let health = std::iter::once(scene.say(health)).chain(more).collect::<Vec<_>>().join(" · ");
+    let more = more.filter(|(is, _)| *is).map(|(_, words)| scene.translate(words));
+    let health = std::iter::once(scene.translate(health)).chain(more).collect::<Vec<_>>().join(" · ");
     let mut toggles: Vec<&'static str> = match worker.health {
         Health::Up => vec!["crash", "freeze", "slow", "isolate", "impair", "remove"],
         Health::Slow => vec!["crash", "freeze", "full-speed", "isolate", "impair", "remove"],
@@ -51,7 +51,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
             { facts(scene, worker) }
             if !protected.is_empty() {
                 <section>
-                    <h3>{ scene.say(Text::DrainWaits) }</h3>
+                    <h3>{ scene.translate(Text::DrainWaits) }</h3>
                     { for protected.iter().map(|it| {
                         let name = scene.frame.container_name(it.container);
                         let counts = [it.ready.to_string(), it.must_stay.to_string()];
@@ -61,28 +61,28 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
             }
             if !containers.is_empty() {
                 <section>
-                    <h3>{ scene.say(Text::Containers) }</h3>
+                    <h3>{ scene.translate(Text::Containers) }</h3>
                     { container_rows(scene, &containers, true) }
                 </section>
             }
             if !scene.frame.view.classes.is_empty() {
                 <section>
-                    <h3>{ scene.say(Text::RunningNow) }</h3>
+                    <h3>{ scene.translate(Text::RunningNow) }</h3>
                     { tasks(scene, &worker.running, worker.running.len()) }
                 </section>
                 <section>
-                    <h3>{ scene.say(Text::WaitingHere) }</h3>
+                    <h3>{ scene.translate(Text::WaitingHere) }</h3>
                     { tasks(scene, &worker.queue.tasks, worker.queue.length) }
                 </section>
             }
             if !worker.queue.blocked.is_empty() {
                 <section>
-                    <h3>{ scene.say(Text::DoingIo) }</h3>
+                    <h3>{ scene.translate(Text::DoingIo) }</h3>
                     { tasks(scene, &blocked(worker), worker.queue.blocked.len()) }
                 </section>
             }
             <section>
-                <h3>{ scene.say(Text::Why) }</h3>
+                <h3>{ scene.translate(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
             </section>
         </>
@@ -97,23 +97,23 @@ fn facts(scene: &Scene, worker: &WorkerView) -> Html {
     let amount = |place: usize| format!("{} / {}", short(worker.used[place], 2), short(worker.capacity[place], 2));
     html! {
         <section>
-            <h3>{ scene.say(Text::State) }</h3>
+            <h3>{ scene.translate(Text::State) }</h3>
             <dl class="facts">
-                { fact(scene.say(Text::Utilisation), format!("{} %", percent(worker.utilisation))) }
-                { fact(scene.say(Text::Cpu), amount(0)) }
-                if worker.capacity[1] > 0.0 { { fact(scene.say(Text::Memory), amount(1)) } }
-                if worker.capacity[2] > 0.0 { { fact(scene.say(Text::Disk), amount(2)) } }
-                { fact(scene.say(Text::SpeedRow), format!("{}×", short(worker.speed, 2))) }
+                { fact(scene.translate(Text::Utilisation), format!("{} %", percent(worker.utilisation))) }
+                { fact(scene.translate(Text::Cpu), amount(0)) }
+                if worker.capacity[1] > 0.0 { { fact(scene.translate(Text::Memory), amount(1)) } }
+                if worker.capacity[2] > 0.0 { { fact(scene.translate(Text::Disk), amount(2)) } }
+                { fact(scene.translate(Text::SpeedRow), format!("{}×", short(worker.speed, 2))) }
                 if worker.part < 1.0 {
-                    { fact(scene.say(Text::EachRow), format!("{} %", percent(worker.part))) }
+                    { fact(scene.translate(Text::EachRow), format!("{} %", percent(worker.part))) }
                 }
-                { fact(scene.say(Text::Weight), worker.weight.to_string()) }
-                if !worker.taints.is_empty() { { fact(scene.say(Text::TaintsRow), worker.taints.join(", ")) } }
-                if !worker.region_name.is_empty() { { fact(scene.say(Text::Region), worker.region_name.clone()) } }
-                { fact(scene.say(Text::Finished), worker.finished.to_string()) }
-                if worker.results > 0 { { fact(scene.say(Text::ResultsOnDisk), worker.results.to_string()) } }
+                { fact(scene.translate(Text::Weight), worker.weight.to_string()) }
+                if !worker.taints.is_empty() { { fact(scene.translate(Text::TaintsRow), worker.taints.join(", ")) } }
+                if !worker.region_name.is_empty() { { fact(scene.translate(Text::Region), worker.region_name.clone()) } }
+                { fact(scene.translate(Text::Finished), worker.finished.to_string()) }
+                if worker.results > 0 { { fact(scene.translate(Text::ResultsOnDisk), worker.results.to_string()) } }
                 if worker.results_corrupted > 0 {
-                    { fact(scene.say(Text::CorruptedResults), worker.results_corrupted.to_string()) }
+                    { fact(scene.translate(Text::CorruptedResults), worker.results_corrupted.to_string()) }
                 }
             </dl>
         </section>

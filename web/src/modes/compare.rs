@@ -2,17 +2,17 @@
 //!
 //! It stands where the stage and the panels stood. The transport moves both.
 
-use crate::sheets::branches::{input_words, name_of, seek_on};
+use crate::dialogs::branches::{input_words, name_of, seek_on};
 use crate::shell::transport::{density, merged, sign};
 use crate::stage::yard;
-use crate::state::{Command, Scene, Subject, about};
+use crate::state::{Command, Scene, Selected, about};
 use crate::widgets::icons::icon;
 use crate::widgets::plot;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
-use switchyard::session::{Contrast, Differs, Parting};
+use switchyard::session::{BranchPoint, Contrast, Differs};
 use switchyard::trace::Event;
-use switchyard_picture::frame::{Beside, Side};
+use switchyard_picture::frame::{ComparedBranch, Side};
 use switchyard_picture::layout::gantt::Window;
 use switchyard_picture::numbers::{decimal, stamp};
 use switchyard_picture::text::Text;
@@ -27,18 +27,18 @@ const TASKS_MARKED: usize = 200;
 const COLUMNS: usize = 120;
 
 /// The comparison.
-pub fn compare(scene: &Scene, beside: &Beside) -> Html {
+pub fn compare(scene: &Scene, beside: &ComparedBranch) -> Html {
     let there = Scene { frame: beside.frame.clone(), ..scene.clone() };
     let names = [scene.frame.branch, beside.frame.branch].map(|id| name_of(&scene.frame, scene.ui.lang, id));
     html! {
-        <section class="race compare" id="stage" data-testid="compare-view" aria-label={scene.say(Text::CompareTitle)} tabindex="-1">
+        <section class="race compare" id="stage" data-testid="compare-view" aria-label={scene.translate(Text::CompareTitle)} tabindex="-1">
             <Stylesheet text={include_str!("compare/style.css")} />
             <Stylesheet text={task_style(&scene.frame.contrast)} />
             <header class="strip">
-                <h2>{ scene.say(Text::CompareTitle) }</h2>
+                <h2>{ scene.translate(Text::CompareTitle) }</h2>
                 { parting(scene, beside, &names) }
-                <button class="plain boxed" data-testid="close-compare" title={format!("{} (m)", scene.say(Text::CompareClose))}
-                    onclick={scene.on(Command::Compare(None))}>{ icon("close") }<span class="word">{ scene.say(Text::CompareClose) }</span></button>
+                <button class="plain boxed" data-testid="close-compare" title={format!("{} (m)", scene.translate(Text::CompareClose))}
+                    onclick={scene.on(Command::Compare(None))}>{ icon("close") }<span class="word">{ scene.translate(Text::CompareClose) }</span></button>
             </header>
             <div class="compare-body">
                 <div class="futures">
@@ -53,7 +53,7 @@ pub fn compare(scene: &Scene, beside: &Beside) -> Html {
 
 /// The style of tasks that are somewhere else.
 fn task_style(contrast: &Contrast) -> String {
-    let marks = contrast.tasks.iter().take(TASKS_MARKED).filter_map(|task| about(Subject::Task(*task)));
+    let marks = contrast.tasks.iter().take(TASKS_MARKED).filter_map(|task| about(Selected::Task(*task)));
     let all = marks.flat_map(|word| [".run", ".chip"].map(|mark| format!(".compare {mark}[data-about~=\"{word}\"]")));
     match all.collect::<Vec<_>>() {
         all if all.is_empty() => String::new(),
@@ -67,7 +67,7 @@ fn letter(place: usize) -> Html {
 }
 
 /// Where both part: the input that makes them, and the first event that differs, in words.
-fn parting(scene: &Scene, beside: &Beside, names: &[String; 2]) -> Html {
+fn parting(scene: &Scene, beside: &ComparedBranch, names: &[String; 2]) -> Html {
     let words = beside.inputs.each_ref().map(|step| step.as_ref().map(|step| input_words(&step.input)));
     let by = match &words {
         [Some(here), Some(there)] => Some(scene.fill(Text::PartsByBoth, &[&names[0], here, &names[1], there])),
@@ -76,23 +76,23 @@ fn parting(scene: &Scene, beside: &Beside, names: &[String; 2]) -> Html {
         [None, None] => None,
     };
     let Some(by) = by else {
-        return html! { <p class="parting soft" data-testid="parting">{ scene.say(Text::PartsNever) }</p> };
+        return html! { <p class="parting soft" data-testid="parting">{ scene.translate(Text::PartsNever) }</p> };
     };
     let at = beside.inputs.iter().flatten().map(|step| step.at).min().unwrap_or_default();
     let events = beside.parting.iter().flat_map(|parting| parting.events.iter().flatten());
     let seq = events.map(|event| event.seq.0).min();
     html! {
         <div class="parting" data-testid="parting" data-seq={seq.map(|seq| seq.to_string())} data-at={at.0.to_string()}>
-            <p><button class="link" title={scene.say(Text::PartsHint)} onclick={scene.on(Command::Seek(at))}>{ scene.fill(Text::PartsAt, &[&stamp(at)]) }</button>
+            <p><button class="link" title={scene.translate(Text::PartsHint)} onclick={scene.on(Command::Seek(at))}>{ scene.fill(Text::PartsAt, &[&stamp(at)]) }</button>
                 { " " }{ by }</p>
-            if let Some(Parting { events, at: parted, .. }) = &beside.parting {
+            if let Some(BranchPoint { events, at: parted, .. }) = &beside.parting {
                 <p class="firsts"><span class="soft">{ scene.fill(Text::PartsFirst, &[&seq.unwrap_or_default().to_string()]) }</span>
                     { for events.iter().enumerate().map(|(place, event)| html! {
                         <span class="first-event">{ letter(place) }<span class="unseen">{ format!("{}: ", names[place]) }</span>{ describe_event(scene, event.as_ref(), *parted) }</span>
                     }) }
                 </p>
             } else {
-                <p class="soft">{ scene.say(Text::PartsNot) }</p>
+                <p class="soft">{ scene.translate(Text::PartsNot) }</p>
             }
         </div>
     }
@@ -100,7 +100,7 @@ fn parting(scene: &Scene, beside: &Beside, names: &[String; 2]) -> Html {
 
 /// An event in words, with its time when that is not that of the parting.
 fn describe_event(scene: &Scene, event: Option<&Event>, parted: Time) -> String {
-    let Some(event) = event else { return scene.say(Text::PartsNothing).to_owned() };
+    let Some(event) = event else { return scene.translate(Text::PartsNothing).to_owned() };
     let sentence = wording::sentence(&scene.frame, scene.ui.lang, event);
     match event.at == parted {
         true => sentence,
@@ -109,7 +109,7 @@ fn describe_event(scene: &Scene, event: Option<&Event>, parted: Time) -> String 
 }
 
 /// One branch: its timeline, its stage, and what happened there last.
-fn future(scene: &Scene, beside: &Beside, name: &str) -> Html {
+fn future(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
     let (view, place) = (&scene.frame.view, usize::from(scene.frame.side == Side::There));
     let tally = &view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
@@ -118,7 +118,7 @@ fn future(scene: &Scene, beside: &Beside, name: &str) -> Html {
         <section class="future-column" data-testid={format!("column-{}", ["a", "b"][place])} data-now={view.now.0.to_string()} aria-label={label}>
             <h3>{ letter(place) }<span class="future-name">{ name }</span>
                 if place == 1 {
-                    <button class="plain boxed" data-testid="swap" onclick={scene.on(Command::Switch(scene.frame.branch))}>{ scene.say(Text::CompareSwap) }</button>
+                    <button class="plain boxed" data-testid="swap" onclick={scene.on(Command::SwitchBranch(scene.frame.branch))}>{ scene.translate(Text::CompareSwap) }</button>
                 }
             </h3>
             { strip(scene, beside) }
@@ -129,7 +129,7 @@ fn future(scene: &Scene, beside: &Beside, name: &str) -> Html {
 }
 
 /// Density, marks, the parting and the playhead of one branch.
-fn strip(scene: &Scene, beside: &Beside) -> Html {
+fn strip(scene: &Scene, beside: &ComparedBranch) -> Html {
     let (reach, timeline) = (scene.frame.reach, &scene.frame.timeline);
     let place = |at: Time| plot::left(Window { from: Time::ZERO, to: reach }.percent(at));
     let seek = seek_on(scene, ".compare-strip", reach);
@@ -153,14 +153,14 @@ fn strip(scene: &Scene, beside: &Beside) -> Html {
 fn differences(scene: &Scene, names: &[String; 2]) -> Html {
     let contrast = &scene.frame.contrast;
     if contrast.is_empty() {
-        return html! { <p class="soft" data-testid="no-difference">{ scene.say(Text::CompareNone) }</p> };
+        return html! { <p class="soft" data-testid="no-difference">{ scene.translate(Text::CompareNone) }</p> };
     }
     let control = contrast.control.iter().map(|id| scene.frame.replica_name(*id));
     let nodes = control.chain(contrast.workers.iter().map(|id| scene.frame.node_name(*id))).take(TOLD).collect();
     let tasks = contrast.tasks.iter().take(TOLD).map(|task| scene.frame.task_name(*task)).collect();
     html! {
-        <section class="differences" aria-label={scene.say(Text::CompareFigures)}>
-            <h3>{ scene.say(Text::CompareFigures) }</h3>
+        <section class="differences" aria-label={scene.translate(Text::CompareFigures)}>
+            <h3>{ scene.translate(Text::CompareFigures) }</h3>
             <ul class="gaps">{ for contrast.figures.iter().map(|figure| gap(scene, figure, names)) }</ul>
             { told_of(scene, Text::CompareNodes, nodes, contrast.control.len() + contrast.workers.len()) }
             { told_of(scene, Text::CompareTasks, tasks, contrast.tasks.len()) }
@@ -175,7 +175,7 @@ fn told_of(scene: &Scene, what: Text, names: Vec<String>, count: usize) -> Html 
     }
     let more = count - names.len();
     html! {
-        <p><span class="soft">{ scene.say(what) }{ ": " }</span>{ names.join(", ") }
+        <p><span class="soft">{ scene.translate(what) }{ ": " }</span>{ names.join(", ") }
             if more > 0 { { " " }{ scene.fill(Text::AndMore, &[&more.to_string()]) } }
         </p>
     }
@@ -220,5 +220,5 @@ fn figure_name(scene: &Scene, figure: &'static str) -> Html {
         "missed" => Text::FigMissed,
         _ => return html! { <code>{ figure }</code> },
     };
-    html! { { scene.say(text) } }
+    html! { { scene.translate(text) } }
 }

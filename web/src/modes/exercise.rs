@@ -10,7 +10,7 @@ use crate::browser;
 use crate::state::exercise::{Mark, Task};
 use crate::state::{Command, Scene};
 use prediction::Prediction;
-use switchyard::exercise::Foul;
+use switchyard::exercise::RuleViolation;
 use switchyard_picture::numbers::stamp;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::exercise::label;
@@ -27,18 +27,18 @@ pub fn beside(scene: &Scene, task: &Task) -> Html {
     let frame = &scene.frame;
     let goals = task.goals(frame.view.now, frame.at_end());
     let foul = match &task.outcome {
-        Some(Err(Foul::TooMany(most))) => Some(scene.fill(Text::TaskTooMany, &[&most.to_string()])),
-        Some(Err(Foul::MayNot(name))) => {
-            Some(scene.fill(Text::TaskMayNot, &[label(name).map_or(name, |text| scene.say(text))]))
+        Some(Err(RuleViolation::TooMany(most))) => Some(scene.fill(Text::TaskTooMany, &[&most.to_string()])),
+        Some(Err(RuleViolation::MayNot(name))) => {
+            Some(scene.fill(Text::TaskMayNot, &[label(name).map_or(name, |text| scene.translate(text))]))
         }
-        Some(Err(Foul::Wrong(problem))) => Some(problem.to_string()),
+        Some(Err(RuleViolation::Wrong(problem))) => Some(problem.to_string()),
         _ => None,
     };
     html! {
-        <section class="task" data-testid="exercise" aria-label={scene.say(Text::TaskTitle)}>
+        <section class="task" data-testid="exercise" aria-label={scene.translate(Text::TaskTitle)}>
             <header>
-                <h2>{ scene.say(Text::TaskTitle) }</h2>
-                <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.say(Text::TaskAgain) }</button>
+                <h2>{ scene.translate(Text::TaskTitle) }</h2>
+                <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.translate(Text::TaskAgain) }</button>
             </header>
             <p>{ file.task.say(tag) }</p>
             <ol class="goals">
@@ -50,7 +50,7 @@ pub fn beside(scene: &Scene, task: &Task) -> Html {
                 if let Some(foul) = foul { <p class="bad" role="status" data-testid="task-foul">{ foul }</p> }
                 { deeds::deeds(scene, exercise, task.inputs.len()) }
                 <div class="hints">
-                    { for file.hints.iter().map(|hint| html! { <details><summary>{ scene.say(Text::TaskHint) }</summary><p>{ hint.say(tag) }</p></details> }) }
+                    { for file.hints.iter().map(|hint| html! { <details><summary>{ scene.translate(Text::TaskHint) }</summary><p>{ hint.say(tag) }</p></details> }) }
                 </div>
             }
         </section>
@@ -69,7 +69,7 @@ fn goal(scene: &Scene, mark: Mark, words: &str) -> Html {
     };
     html! {
         <li class={classes!(class)} data-testid="goal" data-mark={class}>
-            <span class="unseen">{ scene.say(said) }{ ": " }</span>{ words }
+            <span class="unseen">{ scene.translate(said) }{ ": " }</span>{ words }
             if let Some(at) = at { <time>{ at }</time> }
         </li>
     }
@@ -77,22 +77,22 @@ fn goal(scene: &Scene, mark: Mark, words: &str) -> Html {
 
 fn solved(scene: &Scene, code: &str) -> Html {
     let copy = {
-        let (emit, code, said) = (scene.emit.clone(), code.to_owned(), scene.say(Text::QuoteCopied));
+        let (emit, code, said) = (scene.emit.clone(), code.to_owned(), scene.translate(Text::QuoteCopied));
         move |_| {
             let Some(written) = browser::copy(&code) else { return };
             let emit = emit.clone();
             spawn_local(async move {
                 if JsFuture::from(written).await.is_ok() {
-                    emit.emit(Command::Tell(said));
+                    emit.emit(Command::ShowNote(said));
                 }
             });
         }
     };
     html! {
         <div class="solved" role="status">
-            <p><strong>{ scene.say(Text::Solved) }</strong></p>
+            <p><strong>{ scene.translate(Text::Solved) }</strong></p>
             <code data-testid="code">{ code }</code>
-            <button class="plain boxed" data-testid="copy-code" onclick={copy}>{ scene.say(Text::TaskCopy) }</button>
+            <button class="plain boxed" data-testid="copy-code" onclick={copy}>{ scene.translate(Text::TaskCopy) }</button>
         </div>
     }
 }

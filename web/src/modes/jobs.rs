@@ -38,7 +38,7 @@ pub fn rule_of(lang: Lang, discipline: Discipline, rules: &Rules) -> String {
     match discipline {
         Discipline::RoundRobin => lang.fill(Text::JobsQuantumOf, &[&number(rules.quantum.0)]),
         Discipline::Priority | Discipline::PreemptivePriority => {
-            lang.say(if rules.larger_first { Text::JobsLargerFirst } else { Text::JobsSmallerFirst }).to_owned()
+            lang.translate(if rules.larger_first { Text::JobsLargerFirst } else { Text::JobsSmallerFirst }).to_owned()
         }
         _ => String::new(),
     }
@@ -62,23 +62,23 @@ pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
     let end = shown.iter().filter_map(|(_, schedule)| Some(schedule.as_ref()?.end())).max().unwrap_or_default();
     let axis = Axis::to(end);
     html! {
-        <section class="jobs" id="stage" data-testid="jobs-view" aria-label={scene.say(Text::JobsTitle)} tabindex="-1">
+        <section class="jobs" id="stage" data-testid="jobs-view" aria-label={scene.translate(Text::JobsTitle)} tabindex="-1">
             <stylesheet::Stylesheet text={include_str!("jobs/style.css")} />
             <div class="jobs-given">
-                <h2>{ scene.say(Text::JobsTitle) }</h2>
+                <h2>{ scene.translate(Text::JobsTitle) }</h2>
                 { grid::grid(scene, jobs) }
                 { grid::rules(scene, jobs, &plan) }
                 { files(scene, jobs) }
             </div>
             if plan.jobs.is_empty() {
-                <p class="jobs-none soft">{ scene.say(Text::JobsNone) }</p>
+                <p class="jobs-none soft">{ scene.translate(Text::JobsNone) }</p>
             } else {
                 <div class="jobs-found">
                     if let Some(schedule) = chosen {
                         { chart::chart(scene, &plan, &places, schedule, &axis) }
                         { chart::formulas(scene) }
                     } else {
-                        <p class="jobs-none" role="status">{ scene.say(Text::JobsTooMany) }</p>
+                        <p class="jobs-none" role="status">{ scene.translate(Text::JobsTooMany) }</p>
                     }
                     { compare(scene, jobs, &plan, &places, &shown, &axis) }
                 </div>
@@ -89,16 +89,16 @@ pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
 
 fn files(scene: &Scene, jobs: &Jobs) -> Html {
     let button = |key: &'static str, label: Text, command: Command| {
-        html! { <button class="plain boxed" data-testid={key} onclick={scene.on(command)}>{ scene.say(label) }</button> }
+        html! { <button class="plain boxed" data-testid={key} onclick={scene.on(command)}>{ scene.translate(label) }</button> }
     };
     html! {
         <div class="jobs-files">
             { button("jobs-link", Text::JobsLink, Command::Share) }
-            { button("jobs-picture", Text::JobsPicture, Command::Lay(state::Sheet::Export)) }
+            { button("jobs-picture", Text::JobsPicture, Command::ToggleDialog(state::Dialog::Export)) }
             { button("jobs-copy", Text::JobsCopy, Command::Jobs(JobsRequest::Copy)) }
             <button class="plain boxed" data-testid="jobs-watch" onclick={scene.on(Command::Jobs(JobsRequest::Close))}>
-                { icon("play") }{ scene.say(Text::JobsWatch) }</button>
-            <a data-testid="jobs-homework" href={homework(scene.ui.lang, jobs)} target="_blank">{ scene.say(Text::JobsHomework) }</a>
+                { icon("play") }{ scene.translate(Text::JobsWatch) }</button>
+            <a data-testid="jobs-homework" href={homework(scene.ui.lang, jobs)} target="_blank">{ scene.translate(Text::JobsHomework) }</a>
         </div>
     }
 }
@@ -140,22 +140,22 @@ fn compare(
         html! {
             <tr {key} class={classes!(current.then_some("chosen"))} data-testid={format!("jobs-{key}")}>
                 <th scope="row">
-                    <button class="link" aria-pressed={current.to_string()} title={scene.say(long)} onclick={choose.clone()}>{ scene.say(name) }</button>
+                    <button class="link" aria-pressed={current.to_string()} title={scene.translate(long)} onclick={choose.clone()}>{ scene.translate(name) }</button>
                     <small>{ rule_of(scene.ui.lang, *discipline, &jobs.rules) }</small>
                 </th>
                 <td class="jobs-strip" onclick={choose}>
                     if let Some(schedule) = schedule { { chart::strip(plan, places, schedule, axis) } }
                 </td>
-                <td data-label={scene.say(Text::JobsEnd)}>{ schedule.as_ref().and_then(|one| one.bars.last()).map(|bar| number(bar.end.0)) }</td>
-                <td class={classes!("main", best.then_some("least"))} data-label={scene.say(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
-                <td data-label={scene.say(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
-                <td data-label={scene.say(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
+                <td data-label={scene.translate(Text::JobsEnd)}>{ schedule.as_ref().and_then(|one| one.bars.last()).map(|bar| number(bar.end.0)) }</td>
+                <td class={classes!("main", best.then_some("least"))} data-label={scene.translate(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
+                <td data-label={scene.translate(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
+                <td data-label={scene.translate(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
             </tr>
         }
     };
     html! {
         <table class="jobs-table jobs-compare">
-            <caption><strong>{ scene.say(Text::JobsCompare) }</strong><span class="soft">{ scene.say(Text::JobsCompareHint) }</span></caption>
+            <caption><strong>{ scene.translate(Text::JobsCompare) }</strong><span class="soft">{ scene.translate(Text::JobsCompareHint) }</span></caption>
             { chart::head(scene, None) }
             <tbody>{ for shown.iter().map(row) }</tbody>
         </table>
@@ -164,7 +164,7 @@ fn compare(
 
 /// What is wrong with a cell, in words.
 fn fault(lang: Lang, fault: Fault) -> &'static str {
-    lang.say(match fault {
+    lang.translate(match fault {
         Fault::NoNumber => Text::JobsNoNumber,
         Fault::NoBurst => Text::JobsNoBurst,
         Fault::NotWhole => Text::JobsNotWhole,
@@ -185,13 +185,13 @@ pub fn copied(lang: Lang, jobs: &Jobs) -> Option<String> {
         Text::JobsTurnaround,
         Text::JobsResponse,
     ];
-    let mut lines = vec![head.map(|text| lang.say(text).to_owned()).join("\t")];
+    let mut lines = vec![head.map(|text| lang.translate(text).to_owned()).join("\t")];
     for (job, times) in plan.jobs.iter().zip(&schedule.times) {
         let figures = [job.arrival.0, job.burst.0, times.end.0, times.waiting.0, times.turnaround.0, times.response.0];
         lines.push(format!("{}\t{}", job.name, figures.map(number).join("\t")));
     }
     let means =
         [schedule.mean(|job| job.waiting), schedule.mean(|job| job.turnaround), schedule.mean(|job| job.response)];
-    lines.push(format!("{}\t\t\t\t{}", lang.say(Text::JobsAverage), means.map(|mean| short(mean, 2)).join("\t")));
+    lines.push(format!("{}\t\t\t\t{}", lang.translate(Text::JobsAverage), means.map(|mean| short(mean, 2)).join("\t")));
     Some(lines.join("\n"))
 }

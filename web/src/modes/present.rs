@@ -12,7 +12,7 @@ use crate::shell::transport::{merged, sign};
 use crate::stage::caption::Caption;
 use crate::stage::picture::picture;
 use crate::stage::yard;
-use crate::state::action::Situation;
+use crate::state::action::ActionContext;
 use crate::state::present::{Present, PresentRequest};
 use crate::state::{Command, Scene};
 use crate::widgets::headline::summary;
@@ -22,7 +22,7 @@ use crate::widgets::stylesheet::Stylesheet;
 use std::collections::BTreeSet;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
-use switchyard::trace::{Event, EventKind, Who};
+use switchyard::trace::{CandidateId, Event, EventKind};
 use switchyard_picture::cue::About;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::layout::protocols;
@@ -32,7 +32,7 @@ use switchyard_picture::numbers::decimal;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::verbs::{self, shown};
 use switchyard_picture::wording;
-use switchyard_picture::wording::story::{Story, story, told, voters_for};
+use switchyard_picture::wording::story::{StageCaption, story, told, voters_for};
 use yew::{Callback, Html, html};
 
 /// Sizes that only this mode has: fetched when it begins.
@@ -45,7 +45,7 @@ pub fn present(scene: &Scene, present: Present) -> Html {
     let has_picture = scene.ui.shows_picture(&scene.frame);
     let said = words(scene).map_or_else(
         || html! { <Caption ..scene.clone() /> },
-        |Story { said, more }| html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> },
+        |StageCaption { said, more }| html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> },
     );
     let view = &scene.frame.view;
     html! {
@@ -53,7 +53,7 @@ pub fn present(scene: &Scene, present: Present) -> Html {
             <Stylesheet text={SHEET} />
             <main class="parts">
                 <div class="said" aria-live="polite">{ said }</div>
-                <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
+                <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
                     if has_picture { { picture(scene) } } else if scene.frame.protocols.is_empty() { { yard(scene) } } else { { rings(scene) } }
                     if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW {
                         // Who runs when is what such a run is about.
@@ -62,29 +62,29 @@ pub fn present(scene: &Scene, present: Present) -> Html {
                 </section>
             </main>
             { foot(scene) }
-            if present.blank { <button class="blank" data-testid="blank" aria-label={scene.say(Text::PresentBlank)} onclick={scene.on(Command::Present(PresentRequest::Blank))}></button> }
+            if present.blank { <button class="blank" data-testid="blank" aria-label={scene.translate(Text::PresentBlank)} onclick={scene.on(Command::Present(PresentRequest::Blank))}></button> }
         </>
     }
 }
 
 /// The words above the stage; none where a picture has its own caption. Questions about leaders and workers are the cluster's.
-fn words(scene: &Scene) -> Option<Story> {
+fn words(scene: &Scene) -> Option<StageCaption> {
     let frame = &scene.frame;
     let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.about);
     match cue {
         _ if !scene.ui.shows_picture(frame) => Some(question(scene)),
         Some(About::Next(_) | About::Stop(_) | About::Came(..)) if !frame.view.over => Some(question(scene)),
-        _ if frame.view.now == Time::ZERO => Some(Story { said: title(scene), more: summary(scene) }),
+        _ if frame.view.now == Time::ZERO => Some(StageCaption { said: title(scene), more: summary(scene) }),
         _ => None,
     }
 }
 
 /// The question that is open, or what was decided last.
-fn question(scene: &Scene) -> Story {
+fn question(scene: &Scene) -> StageCaption {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
     if !frame.protocols.is_empty() {
         let said = protocols::headline(&frame.protocols, lang).unwrap_or_else(|| title(scene));
-        return Story { said, more: String::new() };
+        return StageCaption { said, more: String::new() };
     }
     let trace = frame.trace();
     let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now));
@@ -92,13 +92,13 @@ fn question(scene: &Scene) -> Story {
     let ask = |said: String| {
         let since = cue.map_or(Time::ZERO, |cue| cue.at);
         let more = if frame.view.now > since { on_the_way(frame, lang) } else { String::new() };
-        Story { said, more }
+        StageCaption { said, more }
     };
     let name = |seq: Seq| trace.get(seq).map_or_else(String::new, |event| wording::site(frame, lang, event.site));
     let kind = |seq: Seq| trace.get(seq).map(|event| &event.kind);
     match cue.map(|cue| &cue.about) {
         Some(About::Leader(seq)) => ask(lang
-            .say(match kind(*seq) {
+            .translate(match kind(*seq) {
                 Some(EventKind::NetworkCut { .. }) => Text::AskCut,
                 Some(EventKind::ReplicaPaused) => Text::AskFrozen,
                 _ => Text::LeadWho,
@@ -111,57 +111,62 @@ fn question(scene: &Scene) -> Story {
         }
         Some(About::Next(seq)) => {
             let waiting = trace.candidates(*seq).filter_map(|candidate| match candidate.who {
-                Who::Task(task) => Some(task),
+                CandidateId::Task(task) => Some(task),
                 _ => None,
             });
             // By number: the order of the candidates would tell.
             let waiting: BTreeSet<_> = waiting.collect();
             let names: Vec<_> = waiting.into_iter().map(|task| frame.task_name(task)).collect();
-            Story { said: lang.fill(Text::AskNext, &[&names.join(lang.say(Text::ListComma))]), more: String::new() }
+            StageCaption {
+                said: lang.fill(Text::AskNext, &[&names.join(lang.translate(Text::ListComma))]),
+                more: String::new(),
+            }
         }
-        Some(About::Promises) => ask(lang.say(Text::AskPromises).to_owned()),
+        Some(About::Promises) => ask(lang.translate(Text::AskPromises).to_owned()),
         Some(About::Stop(sentence)) => ask(lang.fill(Text::AskStop, &[sentence])),
         Some(About::Came(sentence, seq)) => {
             let more = trace.get(*seq).map_or_else(String::new, |event| wording::headline(frame, lang, event));
-            Story { said: lang.fill(Text::CameStop, &[sentence]), more }
+            StageCaption { said: lang.fill(Text::CameStop, &[sentence]), more }
         }
         Some(About::Event(seq)) => trace.get(*seq).map_or_else(|| told(frame, lang), |event| decided(scene, event)),
-        None if frame.view.control.len() > 1 && frame.leader().is_none() => ask(lang.say(Text::AskFirst).to_owned()),
+        None if frame.view.control.len() > 1 && frame.leader().is_none() => {
+            ask(lang.translate(Text::AskFirst).to_owned())
+        }
         None if frame.view.control.len() > 1 || frame.view.over => told(frame, lang),
         // Where nothing is decided, it is about the whole.
-        None => Story { said: title(scene), more: summary(scene) },
+        None => StageCaption { said: title(scene), more: summary(scene) },
     }
 }
 
 /// What happened to the leadership since it was asked about.
 fn on_the_way(frame: &Frame, lang: Lang) -> String {
-    let Some(Story { said, more }) = story(frame, lang) else { return told(frame, lang).said };
+    let Some(StageCaption { said, more }) = story(frame, lang) else { return told(frame, lang).said };
     // The crash itself is in the question: what it means is not.
     let crashed = frame.view.control.iter().any(|node| said == lang.fill(Text::StoryCrashed, &[&node.name]));
     if crashed { more } else { said }
 }
 
 /// An event that decides something: what, and how it came about or how things are.
-fn decided(scene: &Scene, event: &Event) -> Story {
+fn decided(scene: &Scene, event: &Event) -> StageCaption {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
     let name = wording::site(frame, lang, event.site);
     match &event.kind {
-        EventKind::Consensus { .. } | EventKind::Protocol { .. } => Story {
+        EventKind::Consensus { .. } | EventKind::Protocol { .. } => StageCaption {
             said: lang.fill(Text::StoryLeadsAlone, &[&name]),
             more: match voters_for(frame, lang, event) {
                 voters if voters.is_empty() => wording::counts(frame, lang),
                 voters => lang.fill(Text::StoryWon, &[&voters]),
             },
         },
-        EventKind::TaskStarted { task, .. } => Story {
+        EventKind::TaskStarted { task, .. } => StageCaption {
             said: lang.fill(Text::ToldNext, &[&frame.task_name(*task)]),
             more: why::brief(scene, event.seq).map_or_else(String::new, |(_, rule)| rule),
         },
         EventKind::ReplicaCrashed { .. } => {
             let more = wording::standing::after_crash(frame, lang);
-            Story { said: lang.fill(Text::StoryCrashed, &[&name]), more }
+            StageCaption { said: lang.fill(Text::StoryCrashed, &[&name]), more }
         }
-        _ => Story { said: wording::headline(frame, lang, event), more: wording::counts(frame, lang) },
+        _ => StageCaption { said: wording::headline(frame, lang, event), more: wording::counts(frame, lang) },
     }
 }
 
@@ -175,8 +180,8 @@ fn foot(scene: &Scene) -> Html {
     let now = frame.view.now;
     let leaders = frame.timeline.term_history().leaders().into_iter().filter(|(_, from, _)| *from <= now);
     html! {
-        <footer class="cues" aria-label={scene.say(Text::Transport)}>
-            <output class="clock" id="clock" data-testid="time" aria-label={scene.say(Text::Time)}></output>
+        <footer class="cues" aria-label={scene.translate(Text::Transport)}>
+            <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}></output>
             <span class="pace" data-testid="speed">{ frame.speed.label() }</span>
             <div class="cue-course" aria-hidden="true">
                 { for leaders.rev().map(|(term, from, end)| {
@@ -198,7 +203,7 @@ fn foot(scene: &Scene) -> Html {
 
 fn button(scene: &Scene, key: &'static str) -> Html {
     let Some(action) = verbs::action(key) else { return html! {} };
-    let command = Situation::of(&scene.frame, &scene.ui).command(action);
+    let command = ActionContext::of(&scene.frame, &scene.ui).command(action);
     let sign = match key {
         "cue-back" => "step-back",
         "cue-on" => "step",
@@ -208,9 +213,9 @@ fn button(scene: &Scene, key: &'static str) -> Html {
     };
     let label = if key == "present" { Text::PresentEnd } else { action.label };
     let keys = if key == "present" { Some("Escape") } else { action.keys.first().copied() };
-    let title = format!("{}{}", scene.say(label), keys.map_or(String::new(), |key| format!(" ({})", shown(key))));
+    let title = format!("{}{}", scene.translate(label), keys.map_or(String::new(), |key| format!(" ({})", shown(key))));
     let onclick = command.map_or_else(|_| Callback::noop(), |command| scene.on(command));
     html! {
-        <button class="round" data-testid={key} {title} aria-label={scene.say(label)} {onclick}>{ icon(sign) }</button>
+        <button class="round" data-testid={key} {title} aria-label={scene.translate(label)} {onclick}>{ icon(sign) }</button>
     }
 }

@@ -11,7 +11,7 @@ pub use chooser::Chooser;
 pub use notice::notice;
 
 use crate::state::action::doing;
-use crate::state::{Command, Scene, Sheet, Subject};
+use crate::state::{Command, Dialog, Scene, Selected};
 use crate::widgets::headline;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
@@ -29,15 +29,15 @@ pub fn protocols(scene: &Scene) -> Html {
     let (lanes, lang) = (&scene.frame.protocols, scene.ui.lang);
     let said = protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
     let node = selected(scene);
-    let log_of =
-        node.map_or_else(|| scene.say(Text::LeadersLog).to_owned(), |node| scene.fill(Text::LogOf, &[&node.name]));
+    let log_of = node
+        .map_or_else(|| scene.translate(Text::LeadersLog).to_owned(), |node| scene.fill(Text::LogOf, &[&node.name]));
     let log = |lane: &Frame| {
         lane::log(lane, lang, node.map_or_else(|| protocols::foremost(lane), |node| lane.replica(node.id)))
     };
     let logs = html! { <tr><th scope="row">{ log_of }</th>{ for lanes.iter().map(log) }</tr> };
     let costs = protocols::costs(lanes, lang);
     html! {
-        <section class="protocols" id="stage" data-testid="protocols" aria-label={scene.say(Text::Protocols)} tabindex="0"
+        <section class="protocols" id="stage" data-testid="protocols" aria-label={scene.translate(Text::Protocols)} tabindex="0"
             ~style={format!("--lanes:{}", lanes.len())}>
             <header>
                 <p data-testid="lead">{ said }</p>
@@ -47,14 +47,14 @@ pub fn protocols(scene: &Scene) -> Html {
             { table(scene, Text::SameThing, &protocols::rosetta(lanes, lang), logs) }
             if !costs.is_empty() { { table(scene, Text::WhatItCosts, &costs, html! {}) } }
             <details>
-                <summary>{ scene.say(Text::MoreRows) }</summary>
+                <summary>{ scene.translate(Text::MoreRows) }</summary>
                 { table(scene, Text::MoreRows, &protocols::more(lanes, lang), html! {}) }
             </details>
             <aside>
                 <p>{ headline::description(scene) }</p>
                 if scene.ui.embed.is_none() {
-                    <button class="plain boxed" data-testid="other-protocols" onclick={scene.on(Command::Lay(Sheet::Protocols))}>
-                        { scene.say(Text::ProtocolsOther) }</button>
+                    <button class="plain boxed" data-testid="other-protocols" onclick={scene.on(Command::ToggleDialog(Dialog::Protocols))}>
+                        { scene.translate(Text::ProtocolsOther) }</button>
                 }
             </aside>
             <footer>{ protocols::conditions(&scene.frame, lang) }</footer>
@@ -71,7 +71,7 @@ pub fn rings(scene: &Scene) -> Html {
 }
 
 fn selected(scene: &Scene) -> Option<&ControlView> {
-    if let Subject::Replica(id) = scene.ui.subject { scene.frame.replica(id) } else { None }
+    if let Selected::Replica(id) = scene.ui.subject { scene.frame.replica(id) } else { None }
 }
 
 /// The one button: for the selected node, for a node that is down, or for the leader of each lane.
@@ -79,16 +79,16 @@ fn offer(scene: &Scene) -> (String, Option<Command>) {
     let frame = &scene.frame;
     let mut lanes = frame.protocols.iter().zip(protocols::names(&frame.protocols, scene.ui.lang));
     if let Some((lane, name)) = lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none()) {
-        return (scene.say(Text::LookCloser).to_owned(), Some(lane::alone(lane, &name)));
+        return (scene.translate(Text::LookCloser).to_owned(), Some(lane::alone(lane, &name)));
     }
     let act = |text, name: &str, input: fn(String) -> Input| {
         (scene.fill(text, &[name]), doing(frame, scene.ui.lang, input(name.to_owned())).ok())
     };
     let is_down = |node: &&ControlView| node.health == Health::Crashed;
     match selected(scene).or(frame.view.control.iter().find(is_down)) {
-        _ if frame.at_end() => (scene.say(Text::ToStart).to_owned(), Some(Command::Seek(Time::ZERO))),
+        _ if frame.at_end() => (scene.translate(Text::ToStart).to_owned(), Some(Command::Seek(Time::ZERO))),
         _ if !frame.playing && frame.view.now == Time::ZERO => {
-            (scene.say(Text::LeadRun).to_owned(), Some(Command::Play(true)))
+            (scene.translate(Text::LeadRun).to_owned(), Some(Command::Play(true)))
         }
         Some(node) if is_down(&node) => act(Text::LeadBack, &node.name, Input::Restart),
         Some(node) => act(Text::LeadCrashWorker, &node.name, Input::Crash),
@@ -111,7 +111,7 @@ fn table(scene: &Scene, title: Text, rows: &[Row], last: Html) -> Html {
     let names = protocols::names(&scene.frame.protocols, scene.ui.lang);
     html! {
         <table>
-            <thead><tr><th scope="col">{ scene.say(title) }</th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+            <thead><tr><th scope="col">{ scene.translate(title) }</th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             <tbody>
                 { for rows.iter().map(|row| html! { <tr><th scope="row">{ row.label }</th>{ for row.cells.iter().map(cell) }</tr> }) }
                 { last }

@@ -34,17 +34,17 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
     let full = race.choices.len() == MOST;
     let add = if full { Callback::noop() } else { scene.on(Command::Lanes(LaneRequest::Add)) };
     html! {
-        <section class="race" id="stage" data-testid="race-view" aria-label={scene.say(Text::Race)} tabindex="-1">
+        <section class="race" id="stage" data-testid="race-view" aria-label={scene.translate(Text::Race)} tabindex="-1">
             <header class="strip">
-                <h2>{ scene.say(Text::Race) }</h2>
-                <div class="tabs" role="tablist" aria-label={scene.say(Text::Race)}>
+                <h2>{ scene.translate(Text::Race) }</h2>
+                <div class="tabs" role="tablist" aria-label={scene.translate(Text::Race)}>
                     { for RaceTab::ALL.map(|tab| tab_button(scene, race.tab, tab)) }
                 </div>
                 <span class="fill"></span>
                 <button class="plain boxed" data-testid="add-lane" aria-disabled={full.to_string()} onclick={add}
-                    title={scene.say(if full { Text::LanesFull } else { Text::AddLane })}>{ icon("faster") }{ scene.say(Text::AddLane) }</button>
+                    title={scene.translate(if full { Text::LanesFull } else { Text::AddLane })}>{ icon("faster") }{ scene.translate(Text::AddLane) }</button>
                 <button class="plain boxed" data-testid="close-race" onclick={scene.on(Command::Race(false))}
-                    title={format!("{} (v)", scene.say(Text::CloseRace))}>{ icon("close") }<span class="word">{ scene.say(Text::CloseRace) }</span></button>
+                    title={format!("{} (v)", scene.translate(Text::CloseRace))}>{ icon("close") }<span class="word">{ scene.translate(Text::CloseRace) }</span></button>
             </header>
             <div class="race-body" role="tabpanel" id="race-body" aria-labelledby={format!("race-{}", race.tab.key())}>{ body }</div>
         </section>
@@ -59,27 +59,27 @@ fn tab_button(scene: &Scene, shown: RaceTab, tab: RaceTab) -> Html {
         if ["ArrowRight", "ArrowLeft", "Home", "End"].contains(&event.key().as_str()) {
             event.prevent_default();
             browser::focus(&format!("race-{}", other.key()));
-            emit.emit(Command::Watch(other));
+            emit.emit(Command::ShowRaceTab(other));
         }
     };
     html! {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("race-{}", tab.key())}
             data-testid={format!("race-{}", tab.key())} aria-selected={current.to_string()} aria-controls="race-body"
-            tabindex={if current { "0" } else { "-1" }} onclick={scene.on(Command::Watch(tab))} {onkeydown}>
-            { scene.say(tab.label()) }
+            tabindex={if current { "0" } else { "-1" }} onclick={scene.on(Command::ShowRaceTab(tab))} {onkeydown}>
+            { scene.translate(tab.label()) }
         </button>
     }
 }
 
 /// What all lanes share: the stretch of time that is shown, the rows of their charts, the longest queue.
-struct Course {
+struct SharedAxes {
     window: Window,
     now: Time,
     rows: bars::Rows,
     deepest: f64,
 }
 
-impl Course {
+impl SharedAxes {
     fn of(frame: &Frame, lanes: &[LaneMoment]) -> Self {
         let known = lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
         let most = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
@@ -93,7 +93,7 @@ impl Course {
 
 fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneMoment]> = scene.frame.lanes.clone().unwrap_or_else(|| Rc::new([]));
-    let course = Course::of(&scene.frame, &lanes);
+    let course = SharedAxes::of(&scene.frame, &lanes);
     let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::of(&lane.view)).collect::<Vec<_>>());
     let table = metrics::table(scene, &lanes, &shortfalls);
     let may_go = race.choices.len() > LEAST;

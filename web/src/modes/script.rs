@@ -7,7 +7,7 @@ mod exercise;
 
 use crate::browser::{self, save};
 use crate::stage::stage;
-use crate::state::script::{ScriptRequest, Status, Writing};
+use crate::state::script::{EditorState, ScriptRequest, Status};
 use crate::state::{Command, Scene, when};
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
@@ -28,14 +28,14 @@ const SHEET: &str = include_str!("script/style.css");
 const PRINTED_LINES: usize = 50;
 
 /// The desk.
-pub fn desk(scene: &Scene, writing: &Writing) -> Html {
+pub fn desk(scene: &Scene, writing: &EditorState) -> Html {
     html! { <Desk scene={scene.clone()} writing={writing.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
     scene: Scene,
-    writing: Writing,
+    writing: EditorState,
 }
 
 #[component]
@@ -53,9 +53,9 @@ fn Desk(Props { scene, writing }: &Props) -> Html {
                 if let Some(task) = task {
                     <p class="desk-task" data-testid="lead">{ task.assignment.file().task.say(scene.ui.lang.tag()) }</p>
                 } else {
-                    <h2 data-testid="lead">{ scene.say(words(role)[1]) }</h2>
+                    <h2 data-testid="lead">{ scene.translate(words(role)[1]) }</h2>
                     { roles(scene, role) }
-                    <button class="plain square" data-testid="close-script" title={scene.say(Text::ScriptClose)} aria-label={scene.say(Text::ScriptClose)}
+                    <button class="plain square" data-testid="close-script" title={scene.translate(Text::ScriptClose)} aria-label={scene.translate(Text::ScriptClose)}
                         onclick={scene.on(Command::Script(ScriptRequest::Close))}>{ icon("close") }</button>
                 }
             </header>
@@ -73,7 +73,7 @@ fn Desk(Props { scene, writing }: &Props) -> Html {
     }
 }
 
-fn editor(scene: &Scene, writing: &Writing, script: Option<&Script>, sliders: &[Slider]) -> Html {
+fn editor(scene: &Scene, writing: &EditorState, script: Option<&Script>, sliders: &[Slider]) -> Html {
     let halt = scene.frame.session().world().script_fault().filter(|halt| halt.role == writing.role).cloned();
     let (fault, stopped) = match &writing.status {
         Status::Faulty(fault) => (Some(fault.clone()), None),
@@ -82,14 +82,14 @@ fn editor(scene: &Scene, writing: &Writing, script: Option<&Script>, sliders: &[
     };
     let note = match &writing.status {
         Status::Untried => html! { <Loading scene={scene.clone()} writing={writing.clone()} /> },
-        Status::Faulty(_) if script.is_some() => html! { scene.say(Text::ScriptKept) },
-        _ => html! { scene.say(Text::ScriptRuns) },
+        Status::Faulty(_) if script.is_some() => html! { scene.translate(Text::ScriptKept) },
+        _ => html! { scene.translate(Text::ScriptRuns) },
     };
     let ontry = scene.emit.reform(|source| Command::Script(ScriptRequest::Try(source)));
     html! {
         <section class="desk-editor" aria-labelledby="desk-title">
             <header>
-                <h3 id="desk-title">{ scene.say(Text::ScriptYours) }</h3>
+                <h3 id="desk-title">{ scene.translate(Text::ScriptYours) }</h3>
                 // An example may be the solution of an exercise.
                 if scene.ui.task.is_none() { { examples(scene, writing) } } else { { exercise::start_over(scene) } }
                 { download(scene, writing) }
@@ -112,8 +112,8 @@ fn printed(scene: &Scene, role: Role) -> Html {
     let (is_empty, is_cut, text) = (lines.is_empty(), world.is_script_output_cut(), lines.join("\n"));
     html! {
         if !is_empty {
-            <div class="desk-printed" data-testid="script-printed" role="group" aria-label={scene.say(Text::ScriptPrinted)} tabindex="0">
-                if is_cut { <p>{ scene.say(Text::ScriptPrintedCut) }</p> }
+            <div class="desk-printed" data-testid="script-printed" role="group" aria-label={scene.translate(Text::ScriptPrinted)} tabindex="0">
+                if is_cut { <p>{ scene.translate(Text::ScriptPrintedCut) }</p> }
                 <pre>{ text }</pre>
             </div>
         }
@@ -135,7 +135,7 @@ fn Loading(Props { scene, writing }: &Props) -> Html {
         });
         move || drop(is_wanted)
     });
-    html! { <span class="desk-loading">{ scene.say(Text::ScriptLoading) }</span> }
+    html! { <span class="desk-loading">{ scene.translate(Text::ScriptLoading) }</span> }
 }
 
 fn roles(scene: &Scene, own: Role) -> Html {
@@ -143,16 +143,16 @@ fn roles(scene: &Scene, own: Role) -> Html {
         Some(Command::Script(ScriptRequest::Sample(Role::of_key(&browser::choice(&event)?)?)))
     });
     html! {
-        <select data-testid="script-role" aria-label={scene.say(Text::ScriptRole)} {onchange}>
+        <select data-testid="script-role" aria-label={scene.translate(Text::ScriptRole)} {onchange}>
             { for Role::ALL.map(|role| html! {
                 // A chooser that was used ignores `selected`: the key makes its lines anew.
-                <option key={format!("{}/{}", own.key(), role.key())} value={role.key()} selected={role == own}>{ scene.say(words(role)[0]) }</option>
+                <option key={format!("{}/{}", own.key(), role.key())} value={role.key()} selected={role == own}>{ scene.translate(words(role)[0]) }</option>
             }) }
         </select>
     }
 }
 
-fn examples(scene: &Scene, writing: &Writing) -> Html {
+fn examples(scene: &Scene, writing: &EditorState) -> Html {
     let role = writing.role;
     let shown = role.examples().find(|example| *example.source == *writing.source).map_or("", |example| example.key);
     let onchange = when(&scene.emit, move |event: Event| {
@@ -164,18 +164,18 @@ fn examples(scene: &Scene, writing: &Writing) -> Html {
     };
     let all = role.examples().map(|example| option(example.key, example_title(scene.ui.lang, &example)));
     html! {
-        <select data-testid="script-examples" aria-label={scene.say(Text::ScriptExamples)} {onchange}>
-            { for [option("", scene.say(Text::ScriptExamples))].into_iter().chain(all) }
+        <select data-testid="script-examples" aria-label={scene.translate(Text::ScriptExamples)} {onchange}>
+            { for [option("", scene.translate(Text::ScriptExamples))].into_iter().chain(all) }
         </select>
     }
 }
 
-fn download(scene: &Scene, writing: &Writing) -> Html {
+fn download(scene: &Scene, writing: &EditorState) -> Html {
     let name = format!("{}.rhai", scene.ui.task.as_ref().map_or(writing.role.key(), |task| task.assignment.name()));
     let (label, source, emit) = (scene.fill(Text::QuoteSave, &[&name]), Rc::clone(&writing.source), scene.emit.clone());
     let onclick = move |_| {
         if let Err(why) = save::text(&source, &name) {
-            emit.emit(Command::Unread(name.clone(), why));
+            emit.emit(Command::ReadFailed(name.clone(), why));
         }
     };
     html! { <button class="plain square" data-testid="script-save" title={label.clone()} aria-label={label} {onclick}>{ icon("download") }</button> }

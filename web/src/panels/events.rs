@@ -141,8 +141,8 @@ fn places(scene: &Scene) -> Vec<(Place, String)> {
     let sites = clients.chain(gateway).chain(control).chain(workers);
     let at = |site| (Place::At(site), scene.fill(Text::FilterNode, &[&wording::site(frame, lang, site)]));
     let all = [
-        (Place::Anywhere, scene.say(Text::AnyNode).to_owned()),
-        (Place::Selected(scene.ui.selection()), scene.say(Text::FilterSelected).to_owned()),
+        (Place::Anywhere, scene.translate(Text::AnyNode).to_owned()),
+        (Place::Selected(scene.ui.selection()), scene.translate(Text::FilterSelected).to_owned()),
     ];
     all.into_iter().chain(sites.map(at)).collect()
 }
@@ -290,20 +290,20 @@ impl Events {
         let onplace = link.callback(move |event| Msg::Place(browser::choice(&event).unwrap_or_default()));
         html! {
             <div class="filters">
-                <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.say(Text::FilterHint)}
-                    aria-label={scene.say(Text::Filter)} {oninput} />
-                <select aria-label={scene.say(Text::KindAll)} data-testid="event-kind" onchange={onkind}>
+                <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.translate(Text::FilterHint)}
+                    aria-label={scene.translate(Text::Filter)} {oninput} />
+                <select aria-label={scene.translate(Text::KindAll)} data-testid="event-kind" onchange={onkind}>
                     { for Kind::ALL.iter().enumerate().map(|(place, kind)| html! {
-                        <option value={place.to_string()} selected={self.filter.kind == kind.0}>{ scene.say(kind.1) }</option>
+                        <option value={place.to_string()} selected={self.filter.kind == kind.0}>{ scene.translate(kind.1) }</option>
                     }) }
                 </select>
-                <select aria-label={scene.say(Text::Node)} data-testid="event-place" onchange={onplace}>
+                <select aria-label={scene.translate(Text::Node)} data-testid="event-place" onchange={onplace}>
                     { for places(scene).into_iter().map(|(place, name)| html! {
                         <option key={place.key()} value={place.key()} selected={self.filter.place.key() == place.key()}>{ name }</option>
                     }) }
                 </select>
-                <button class="plain boxed" aria-pressed={self.follows.to_string()} data-testid="event-follow" title={scene.say(Text::FollowHint)}
-                    onclick={link.callback(|_| Msg::Follow)}>{ scene.say(Text::Follow) }</button>
+                <button class="plain boxed" aria-pressed={self.follows.to_string()} data-testid="event-follow" title={scene.translate(Text::FollowHint)}
+                    onclick={link.callback(|_| Msg::Follow)}>{ scene.translate(Text::Follow) }</button>
                 <span class="soft">{ scene.fill(Text::EventCount, &[&self.scan.len().to_string()]) }</span>
             </div>
         }
@@ -317,7 +317,7 @@ impl Events {
         let lines: Vec<(usize, Seq)> =
             self.scan.range(hidden + first..hidden + last).enumerate().map(|(n, seq)| (first + n, seq)).collect();
         html! {
-            <div class="event-list" ref={self.list.clone()} tabindex="0" role="list" aria-label={scene.say(Text::Events)}
+            <div class="event-list" ref={self.list.clone()} tabindex="0" role="list" aria-label={scene.translate(Text::Events)}
                 onscroll={cx.link().callback(|_| Msg::Scrolled)}>
                 <div class="event-space" ~style={format!("height:{}px", (self.scan.len() - hidden) * self.line)}>
                     { for lines.into_iter().filter_map(|(line, seq)| Some((line, session.trace().get(seq)?))).map(|(line, event)| {
@@ -326,7 +326,7 @@ impl Events {
                         html! {
                             <div key={event.seq.0} role="listitem" class={classes!("event", future.then_some("future"), picked.then_some("picked"))}
                                 ~style={format!("top:{}px", line * self.line)} data-testid="event" data-about={about_event(event)}>
-                                <button onclick={scene.on(Command::Visit(event.seq))}>
+                                <button onclick={scene.on(Command::ExplainEvent(event.seq))}>
                                     <time>{ stamp(event.at) }</time>
                                     <span class="at">{ wording::site(&scene.frame, scene.ui.lang, event.site) }</span>
                                     <span>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>

@@ -15,14 +15,14 @@
 mod bars;
 
 use crate::browser;
-use crate::state::{Command, Scene, Subject, about, when};
-use crate::widgets::arrows::Way;
+use crate::state::{Command, Scene, Selected, about, when};
+use crate::widgets::arrows::FocusMove;
 use crate::widgets::plot;
 use bars::{Bar, bars, drawn, names, subjects};
 use std::cmp::Reverse;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
-use switchyard::view::{Span, Stretch};
+use switchyard::view::{Span, TaskPhase};
 use switchyard_picture::layout::gantt::{Row, Window, rows, shown};
 use switchyard_picture::numbers::{decimal, stamp};
 use switchyard_picture::panel::Tab;
@@ -47,12 +47,12 @@ pub fn panel(scene: &Scene) -> Html {
 /// What the chart is told.
 pub enum Msg {
     /// An arrow was pressed.
-    Go(Way),
+    Go(FocusMove),
     /// The bar that this event began has the focus.
     Hold(Seq),
 }
 
-impl Way {
+impl FocusMove {
     /// The bar that lies this way from `here`; none at the edge.
     fn bar<'a>(self, here: &Span, spans: &[&'a Span]) -> Option<&'a Span> {
         let row = spans.iter().copied().filter(|span| span.node == here.node);
@@ -112,7 +112,7 @@ impl Component for Gantt {
         let session = frame.session();
         let spans = session.spans();
         if spans.is_empty() {
-            return html! { <p class="soft empty">{ scene.say(Text::NoSpans) }</p> };
+            return html! { <p class="soft empty">{ scene.translate(Text::NoSpans) }</p> };
         }
         let (window, shown) = shown(frame, spans);
         let aimed = self.aimed(scene, &shown).map(|span| span.started);
@@ -123,12 +123,12 @@ impl Component for Gantt {
         let height = (CHART / lanes.max(1)).clamp(LANE[0], LANE[1]);
         let drawn = drawn(frame, &window, first, &shown, &rows, height);
         html! {
-            <div class="gantt" aria-label={scene.say(Text::GanttHint)} role="group">
+            <div class="gantt" aria-label={scene.translate(Text::GanttHint)} role="group">
                 <div class="gantt-names">
                     { for rows.iter().map(|row| html! {
                         // For the pointer alone: keys reach the same worker by its card, without a stop for each row here.
-                        <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={about(Subject::Worker(row.node))}
-                            onclick={scene.on(Command::Look(Subject::Worker(row.node)))}>{ &row.name }</span>
+                        <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={about(Selected::Worker(row.node))}
+                            onclick={scene.on(Command::Select(Selected::Worker(row.node)))}>{ &row.name }</span>
                     }) }
                 </div>
                 <div class="gantt-chart">
@@ -170,11 +170,11 @@ impl Gantt {
     fn stop(&self, cx: &Context<Self>, bar: &Bar) -> Html {
         let scene = cx.props();
         let span = bar.span;
-        let (link, visit, started) = (cx.link().clone(), scene.on(Command::Visit(span.started)), span.started);
+        let (link, visit, started) = (cx.link().clone(), scene.on(Command::ExplainEvent(span.started)), span.started);
         let onfocus = link.callback(move |_| Msg::Hold(started));
         let onkeydown = move |event: KeyboardEvent| {
             let key = event.key();
-            if let Some(way) = Way::of_key(&key) {
+            if let Some(way) = FocusMove::of_key(&key) {
                 link.send_message(Msg::Go(way));
             } else if key == "Enter" || key == " " {
                 visit.emit(());
@@ -185,7 +185,7 @@ impl Gantt {
         };
         html! {
             <g id={STOP} class="span span-stop" data-testid="span" data-about={subjects(span)} tabindex="0" role="button"
-                aria-label={label(scene, span)} onclick={scene.on(Command::Visit(span.started))} {onfocus} {onkeydown}>
+                aria-label={label(scene, span)} onclick={scene.on(Command::ExplainEvent(span.started))} {onfocus} {onkeydown}>
                 { bar.rect(Key::from(STOP), None, [bar.left, bar.right]) }
             </g>
         }
@@ -256,7 +256,7 @@ fn visit(scene: &Scene) -> Callback<MouseEvent> {
     when(&scene.emit, |event: MouseEvent| {
         let words = event.target_dyn_into::<Element>()?.get_attribute("data-about")?;
         let started = words.split(' ').find_map(|word| word.strip_prefix("event-")?.parse().ok())?;
-        Some(Command::Visit(Seq(started)))
+        Some(Command::ExplainEvent(Seq(started)))
     })
 }
 
@@ -264,8 +264,8 @@ fn label(scene: &Scene, span: &Span) -> String {
     let end = span.end.unwrap_or(scene.frame.view.now.max(span.start));
     let (task, node) = (scene.frame.task_name(span.task), scene.frame.node_name(span.node));
     let text = match span.stretch {
-        Stretch::Run => Text::GanttBar,
-        Stretch::Io => Text::GanttIo,
+        TaskPhase::Run => Text::GanttBar,
+        TaskPhase::Io => Text::GanttIo,
     };
     scene.fill(text, &[&task, &node, &stamp(span.start), &stamp(end)])
 }
@@ -298,7 +298,7 @@ mod tests {
         let span = |node, start, seq| Span {
             node: NodeId(node),
             task: switchyard::ids::TaskId(seq as u32),
-            stretch: Stretch::Run,
+            stretch: TaskPhase::Run,
             class: switchyard::ids::ClassId(0),
             attempt: 1,
             start: Time(start),
@@ -309,13 +309,16 @@ mod tests {
         };
         let all = [span(0, 0, 1), span(0, 10, 4), span(2, 1, 2), span(2, 12, 5), span(3, 3, 3)];
         let spans: Vec<&Span> = all.iter().collect();
-        let go = |seq: u64, way: Way| {
+        let go = |seq: u64, way: FocusMove| {
             let here = all.iter().find(|span| span.started == Seq(seq)).unwrap();
             way.bar(here, &spans).map(|span| span.started.0)
         };
-        assert_eq!([go(1, Way::Right), go(4, Way::Right), go(4, Way::Left)], [Some(4), None, Some(1)]);
-        assert_eq!([go(4, Way::Down), go(5, Way::Down), go(3, Way::Down)], [Some(5), Some(3), None]);
-        assert_eq!([go(3, Way::Up), go(5, Way::Up), go(1, Way::Up)], [Some(2), Some(4), None]);
-        assert_eq!([go(4, Way::First), go(2, Way::Last)], [Some(1), Some(5)]);
+        assert_eq!(
+            [go(1, FocusMove::Right), go(4, FocusMove::Right), go(4, FocusMove::Left)],
+            [Some(4), None, Some(1)]
+        );
+        assert_eq!([go(4, FocusMove::Down), go(5, FocusMove::Down), go(3, FocusMove::Down)], [Some(5), Some(3), None]);
+        assert_eq!([go(3, FocusMove::Up), go(5, FocusMove::Up), go(1, FocusMove::Up)], [Some(2), Some(4), None]);
+        assert_eq!([go(4, FocusMove::First), go(2, FocusMove::Last)], [Some(1), Some(5)]);
     }
 }

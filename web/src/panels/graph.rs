@@ -7,7 +7,7 @@ mod boxes;
 mod squares;
 
 use crate::browser;
-use crate::state::{Command, Scene, Subject};
+use crate::state::{Command, Scene, Selected};
 use crate::widgets::stylesheet::Stylesheet;
 use boxes::Boxes;
 use squares::Squares;
@@ -134,7 +134,7 @@ pub fn Graph(scene: &Scene) -> Html {
     let marks: Rc<[Mark]> = session.graph_progress().iter().map(mark).collect();
     let nodes: Rc<[String]> = scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
     let chosen = match scene.ui.subject {
-        Subject::Task(id) => marks.iter().position(|mark| mark.task == Some(id)),
+        Selected::Task(id) => marks.iter().position(|mark| mark.task == Some(id)),
         _ => None,
     };
     html! {
@@ -148,12 +148,12 @@ pub fn Graph(scene: &Scene) -> Html {
 
 /// How many there are, in each state; the critical path.
 fn summary(scene: &Scene, plan: &Plan, marks: &[Mark]) -> Html {
-    let figure = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.say(text) }</span> };
+    let figure = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.translate(text) }</span> };
     let state = |state: State| {
         let (class, sign, text) = state.shown();
         let count = marks.iter().filter(|mark| mark.state == state).count();
         html! {
-            <span><i class={classes!("graph-look", class)} aria-hidden="true">{ sign }</i><b>{ count }</b>{ " " }{ scene.say(text) }</span>
+            <span><i class={classes!("graph-look", class)} aria-hidden="true">{ sign }</i><b>{ count }</b>{ " " }{ scene.translate(text) }</span>
         }
     };
     let refused = marks.iter().any(|mark| mark.state == State::Rejected);
@@ -185,14 +185,14 @@ impl Props {
     /// Looks closer at a task that has arrived.
     fn look(&self, place: usize) {
         if let Some(task) = self.marks.get(place).and_then(|mark| mark.task) {
-            self.emit.emit(Command::Look(Subject::Task(task)));
+            self.emit.emit(Command::Select(Selected::Task(task)));
         }
     }
 
     /// What is read out of a task.
     fn label(&self, place: usize) -> String {
         let (name, mark) = (&self.plan.vertices[place].name, &self.marks[place]);
-        let state = self.lang.say(mark.state.shown().2);
+        let state = self.lang.translate(mark.state.shown().2);
         match self.node(mark) {
             Some(node) => self.lang.fill(Text::GraphLabelOn, &[name, state, node]),
             None => self.lang.fill(Text::GraphLabel, &[name, state]),

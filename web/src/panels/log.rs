@@ -6,7 +6,7 @@
 //!
 //! Cells have no keys: in another part of a long log they show other entries, and are not made anew.
 
-use crate::state::{Command, Scene, Subject, about, about_entry, subject_of, when};
+use crate::state::{Command, Scene, Selected, about, about_entry, subject_of, when};
 use switchyard::view::{ControlView, Health};
 use switchyard_picture::layout::log::{Shown, entry};
 use switchyard_picture::layout::ring::term_class;
@@ -22,7 +22,7 @@ const COLUMNS: u64 = 40;
 pub fn panel(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     if nodes.is_empty() {
-        return html! { <p class="soft">{ scene.say(Text::NoLog) }</p> };
+        return html! { <p class="soft">{ scene.translate(Text::NoLog) }</p> };
     }
     let last = nodes.iter().map(|node| node.replica.last_index.0).max().unwrap_or(0);
     // The window moves in steps, so that columns do not slide with every entry.
@@ -33,12 +33,12 @@ pub fn panel(scene: &Scene) -> Html {
         <div class="log" tabindex="0" data-testid="log">
             <div class="log-scroll"><table>
                 <thead><tr>
-                    <th scope="col">{ scene.say(Text::Node) }</th>
+                    <th scope="col">{ scene.translate(Text::Node) }</th>
                     { for (start..=end).map(|index| html! { <th scope="col">{ index }</th> }) }
                 </tr></thead>
                 <tbody onclick={look(scene)}>{ for nodes.iter().map(|node| row(scene, node, leader, start, end)) }</tbody>
             </table></div>
-            <p class="soft">{ scene.words().say(if nodes[0].details.is_some() { Text::LogLegendPlain } else { Text::LogLegend }) }</p>
+            <p class="soft">{ scene.words().translate(if nodes[0].details.is_some() { Text::LogLegendPlain } else { Text::LogLegend }) }</p>
         </div>
     }
 }
@@ -47,7 +47,7 @@ pub fn panel(scene: &Scene) -> Html {
 fn look(scene: &Scene) -> Callback<MouseEvent> {
     when(&scene.emit, |event: MouseEvent| {
         let cell = event.target_dyn_into::<Element>()?.closest(".cell[data-about]").ok()??;
-        Some(Command::Look(subject_of(cell.get_attribute("data-about")?.split(' ').next()?)?))
+        Some(Command::Select(subject_of(cell.get_attribute("data-about")?.split(' ').next()?)?))
     })
 }
 
@@ -59,9 +59,9 @@ fn row(scene: &Scene, node: &ControlView, leader: Option<&ControlView>, start: u
     html! {
         <tr key={node.id.0} class={classes!((node.health == Health::Crashed).then_some("off"))}>
             <th scope="row">
-                <span class={classes!("who", term_class(words.ordinal(replica.current_term)))} data-about={about(Subject::Replica(node.id))}>
+                <span class={classes!("who", term_class(words.ordinal(replica.current_term)))} data-about={about(Selected::Replica(node.id))}>
                     <i class={lead.then_some("leads")}></i>
-                    <button class="link" onclick={scene.on(Command::Look(Subject::Replica(node.id)))}>{ &node.name }</button>
+                    <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
                     // Its log ends before the first column.
                     if replica.last_index.0 < start { <small>{ "‹ " }{ replica.last_index.0 }</small> }
                 </span>

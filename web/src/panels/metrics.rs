@@ -85,8 +85,8 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
             </dl>
             if metrics.prediction_error > 0.0 {
                 <p class="soft">
-                    { scene.say(Text::TruthNote) }{ " " }
-                    <button class="link" data-testid="metrics-race-truth" onclick={scene.on(Command::RaceTruth)}>{ scene.say(Text::RaceTruth) }</button>
+                    { scene.translate(Text::TruthNote) }{ " " }
+                    <button class="link" data-testid="metrics-race-truth" onclick={scene.on(Command::RaceTruth)}>{ scene.translate(Text::RaceTruth) }</button>
                 </p>
             }
             <div class="charts">
@@ -95,7 +95,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
                 { nodes(scene) }
             </div>
             { classes(scene) }
-            <p class="soft">{ scene.say(Text::PercentileNote) }</p>
+            <p class="soft">{ scene.translate(Text::PercentileNote) }</p>
         </div>
     }
 }
@@ -111,7 +111,7 @@ fn nodes(scene: &Scene) -> Html {
     let workers = scene.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).take(NODES);
     html! {
         <figure class="chart">
-            <figcaption>{ scene.say(Text::BusyNodes) }</figcaption>
+            <figcaption>{ scene.translate(Text::BusyNodes) }</figcaption>
             <ul class="busy">
                 { for workers.map(|worker| html! {
                     <li key={worker.id.0}>
@@ -131,9 +131,10 @@ fn classes(scene: &Scene) -> Html {
     let head =
         [Text::Completed, Text::Response, Text::Wait, Text::Turnaround, Text::Slowdown, Text::Fairness, Text::Late];
     let row = |name: Html, summary: &Summary| {
-        let cell = |name: Text, value: String| html! { <td data-name={scene.say(name)}><span>{ value }</span></td> };
+        let cell =
+            |name: Text, value: String| html! { <td data-name={scene.translate(name)}><span>{ value }</span></td> };
         let both = |name: Text, mean: f64, p90: f64| {
-            html! { <td data-name={scene.say(name)}><span>{ seconds(mean) }<small>{ " p90 " }{ seconds(p90) }</small></span></td> }
+            html! { <td data-name={scene.translate(name)}><span>{ seconds(mean) }<small>{ " p90 " }{ seconds(p90) }</small></span></td> }
         };
         html! {
             <tr>
@@ -151,7 +152,7 @@ fn classes(scene: &Scene) -> Html {
     html! {
         <table class="classes">
             <thead><tr>
-                <th scope="col">{ scene.say(Text::Class) }</th>
+                <th scope="col">{ scene.translate(Text::Class) }</th>
                 { for head.map(|text| html! { <th scope="col">{ term(scene, text) }</th> }) }
             </tr></thead>
             <tbody>
@@ -159,7 +160,7 @@ fn classes(scene: &Scene) -> Html {
                     html! { <><span class={format!("chip c-{}", class.id.0 % 8)}></span>{ " " }{ scene.frame.class_name(scene.ui.lang, class.id) }</> },
                     &class.metrics,
                 )) }
-                if view.classes.len() > 1 { { row(html! { scene.say(Text::AllClasses) }, &view.metrics.all) } }
+                if view.classes.len() > 1 { { row(html! { scene.translate(Text::AllClasses) }, &view.metrics.all) } }
             </tbody>
         </table>
     }

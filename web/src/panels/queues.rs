@@ -1,6 +1,6 @@
 //! The queues panel: waiting tasks, in the order in which they would run.
 
-use crate::state::{Command, Scene, Subject, about};
+use crate::state::{Command, Scene, Selected, about};
 use switchyard::scenario::Binding;
 use switchyard::view::{Health, QueueView};
 use switchyard_picture::layout::card::Chip;
@@ -25,41 +25,41 @@ pub fn panel(scene: &Scene) -> Html {
         <div class="queues" tabindex="0">
             <table>
                 <thead><tr>
-                    <th scope="col">{ scene.say(Text::Node) }</th>
-                    <th scope="col" class="number">{ scene.say(Text::Length) }</th>
-                    <th scope="col">{ scene.say(Text::NextUp) }</th>
+                    <th scope="col">{ scene.translate(Text::Node) }</th>
+                    <th scope="col" class="number">{ scene.translate(Text::Length) }</th>
+                    <th scope="col">{ scene.translate(Text::NextUp) }</th>
                 </tr></thead>
                 <tbody>
-                    if late { { row(scene, scene.say(Text::Central), Subject::Control, &view.central) } }
-                    { for workers.map(|worker| row(scene, &worker.name, Subject::Worker(worker.id), &worker.queue)) }
+                    if late { { row(scene, scene.translate(Text::Central), Selected::Control, &view.central) } }
+                    { for workers.map(|worker| row(scene, &worker.name, Selected::Worker(worker.id), &worker.queue)) }
                 </tbody>
             </table>
         </div>
     }
 }
 
-fn row(scene: &Scene, name: &str, subject: Subject, queue: &QueueView) -> Html {
+fn row(scene: &Scene, name: &str, subject: Selected, queue: &QueueView) -> Html {
     let now = scene.frame.view.now;
     let limit = queue.limit.map_or(String::new(), |limit| format!(" / {limit}"));
     html! {
         <tr key={name.to_owned()} data-about={about(subject)}>
-            <th scope="row"><button class="link" onclick={scene.on(Command::Look(subject))}>{ name }</button></th>
+            <th scope="row"><button class="link" onclick={scene.on(Command::Select(subject))}>{ name }</button></th>
             <td class="number">{ queue.length }{ limit }</td>
             <td><div class="waiting-line">
                 if let Some(first) = queue.tasks.first() {
-                    <button class="first" data-about={about(Subject::Task(first.id))} onclick={scene.on(Command::Look(Subject::Task(first.id)))}>
+                    <button class="first" data-about={about(Selected::Task(first.id))} onclick={scene.on(Command::Select(Selected::Task(first.id)))}>
                         { &first.name }<span class="soft">{ " " }{ length(first.remaining) }</span>
                     </button>
                 }
                 { for queue.tasks.iter().take(SHOWN).map(|task| Chip::of(task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
-                        data-about={about(Subject::Task(chip.id))} aria-label={chip.name.clone()}
-                        onclick={scene.on(Command::Look(Subject::Task(chip.id)))} />
+                        data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()}
+                        onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
                 { for queue.blocked.iter().take(SHOWN).map(|blocked| Chip::of(&blocked.task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} tabindex="-1"
-                        data-about={about(Subject::Task(chip.id))} aria-label={io_title(scene, &chip)}
-                        onclick={scene.on(Command::Look(Subject::Task(chip.id)))} />
+                        data-about={about(Selected::Task(chip.id))} aria-label={io_title(scene, &chip)}
+                        onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
                 }) }
                 if queue.length > queue.tasks.len().min(SHOWN) {
                     <span class="more">{ scene.fill(Text::MoreTasks, &[&(queue.length - queue.tasks.len().min(SHOWN)).to_string()]) }</span>
@@ -70,5 +70,5 @@ fn row(scene: &Scene, name: &str, subject: Subject, queue: &QueueView) -> Html {
 }
 
 fn io_title(scene: &Scene, chip: &Chip) -> String {
-    format!("{} · {}", chip.name, scene.say(Text::DoingIo))
+    format!("{} · {}", chip.name, scene.translate(Text::DoingIo))
 }

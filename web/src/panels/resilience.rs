@@ -9,13 +9,13 @@ use yew::{Html, html};
 pub fn panel(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_deref();
     html! {
-        <div class="resilience" data-testid="resilience" role="group" aria-label={scene.say(Text::Resilience)} tabindex="0">
+        <div class="resilience" data-testid="resilience" role="group" aria-label={scene.translate(Text::Resilience)} tabindex="0">
             { styles() }
             if let Some(view) = view {
                 { parts(scene, view) }
                 { view.clients.as_ref().map(|figures| clients::tables(scene, figures)) }
             } else {
-                <p class="soft">{ scene.say(Text::ResilienceNone) }</p>
+                <p class="soft">{ scene.translate(Text::ResilienceNone) }</p>
             }
         </div>
     }

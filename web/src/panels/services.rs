@@ -4,7 +4,7 @@
 //! All boxes together are one stop of the tab key. Arrows go from box to box, Enter looks closer.
 
 use crate::browser;
-use crate::state::{Command, Scene, Subject};
+use crate::state::{Command, Scene, Selected};
 use switchyard::ids::ServiceId;
 use switchyard::scenario::{Condition, ServiceKind};
 use switchyard::view::{ContainerStatus, ServiceView};
@@ -30,7 +30,7 @@ const LOOSE_BELOW: Sizes = Sizes { gap: 10, down: true, ..LOOSE };
 
 /// How a service is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum ServiceHealth {
     /// It waits for those it depends on.
     Waiting,
     /// Nothing is to run.
@@ -45,7 +45,7 @@ pub enum Standing {
     Stopping,
 }
 
-impl Standing {
+impl ServiceHealth {
     /// How `service` is now.
     pub fn of(scene: &Scene, service: &ServiceView) -> Self {
         let own = scene.frame.view.containers.iter().filter(|container| container.service == service.id);
@@ -80,7 +80,7 @@ impl Standing {
 pub fn panel(scene: &Scene) -> Html {
     let all = &scene.frame.view.services;
     if all.is_empty() {
-        return html! { <p class="soft empty">{ scene.say(Text::NoServices) }</p> };
+        return html! { <p class="soft empty">{ scene.translate(Text::NoServices) }</p> };
     }
     let item = |service: &ServiceView| Item {
         layer: usize::from(service.wave),
@@ -96,19 +96,19 @@ pub fn panel(scene: &Scene) -> Html {
     };
     let layout = Layers::of(&items, sizes);
     let chosen = match scene.ui.subject {
-        Subject::Service(id) => id,
-        Subject::Container(id) => scene.frame.container(id).map_or(ServiceId(0), |container| container.service),
+        Selected::Service(id) => id,
+        Selected::Container(id) => scene.frame.container(id).map_or(ServiceId(0), |container| container.service),
         _ => ServiceId(0),
     };
     html! {
         <div class="services">
-            <div class="waves" role="group" aria-label={scene.say(Text::ServicesHint)} data-testid="services">
+            <div class="waves" role="group" aria-label={scene.translate(Text::ServicesHint)} data-testid="services">
                 <svg width={layout.width.to_string()} height={layout.height.to_string()}>
                     { for layout.lines().map(|line| edge(scene, line, &all[line.to])) }
                     { for all.iter().map(|service| service_box(scene, &layout, service, chosen)) }
                 </svg>
             </div>
-            <p class="soft">{ scene.say(Text::ServicesLegend) }</p>
+            <p class="soft">{ scene.translate(Text::ServicesLegend) }</p>
         </div>
     }
 }
@@ -130,14 +130,14 @@ fn edge(scene: &Scene, line: &Line, service: &ServiceView) -> Html {
     html! {
         <g key={format!("{}-{}", line.from, line.to)} class={classes!("needs", met)} aria-hidden="true">
             <path d={line.path.clone()} />
-            <text x={x.to_string()} y={y.to_string()}>{ scene.say(condition_text(needed.condition)) }</text>
+            <text x={x.to_string()} y={y.to_string()}>{ scene.translate(condition_text(needed.condition)) }</text>
         </g>
     }
 }
 
 fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, chosen: ServiceId) -> Html {
     let Some(Place { x, y }) = layout.place(service.id.index()) else { return html! {} };
-    let (class, sign, words) = Standing::of(scene, service).shown();
+    let (class, sign, words) = ServiceHealth::of(scene, service).shown();
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
     let mut counts = format!("{done}/{}", service.desired);
     if service.restarts > 0 {
@@ -147,10 +147,10 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, chosen: Se
         counts += &format!(" · {}", scene.fill(Text::UpdatedShort, &[&service.updated.to_string()]));
     }
     let share = f64::from(done.min(service.desired)) / f64::from(service.desired.max(1));
-    let looked_at = scene.ui.subject == Subject::Service(service.id);
-    let label = scene.fill(Text::ServiceLabel, &[&service.name, scene.say(words), &counts]);
+    let looked_at = scene.ui.subject == Selected::Service(service.id);
+    let label = scene.fill(Text::ServiceLabel, &[&service.name, scene.translate(words), &counts]);
     let id = service.id;
-    let look = scene.on(Command::Look(Subject::Service(id)));
+    let look = scene.on(Command::Select(Selected::Service(id)));
     let (emit, near) = (scene.emit.clone(), layout.neighbours(id.index()));
     let onkeydown = move |event: KeyboardEvent| {
         let way = match event.key().as_str() {
@@ -161,7 +161,7 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, chosen: Se
             "Enter" | " " => {
                 event.prevent_default();
                 event.stop_propagation();
-                emit.emit(Command::Look(Subject::Service(id)));
+                emit.emit(Command::Select(Selected::Service(id)));
                 return;
             }
             _ => return,

@@ -9,15 +9,15 @@ mod paint;
 mod point;
 
 use crate::browser::{self, Resizing};
-use crate::state::{Command, Scene, Subject, about};
-use crate::widgets::ink::Ink;
+use crate::state::{Command, Scene, Selected, about};
+use crate::widgets::colour::Colours;
 use crate::widgets::pulse::Pulse;
 use paint::{AXIS, Canvas, Picture};
-use point::Way;
+use point::ArrowTarget;
 use switchyard::causality::{Chain, Cone, chain, cone};
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
-use switchyard_picture::layout::space_time::backdrop::{self, Classes, Stretch};
+use switchyard_picture::layout::space_time::backdrop::{self, Classes, Interval};
 use switchyard_picture::layout::space_time::marks::Marks;
 use switchyard_picture::layout::space_time::plan::{self, Owner, Rows, SPANS, Window};
 use switchyard_picture::numbers::{length, stamp};
@@ -46,7 +46,7 @@ pub enum Msg {
     /// The pointer is gone.
     Leave,
     /// An arrow was pressed.
-    Go(Way),
+    Go(ArrowTarget),
     /// The keyboard is here, or gone.
     Hold(bool),
     /// Longer or shorter stretches of time.
@@ -54,7 +54,7 @@ pub enum Msg {
 }
 
 /// What is pointed at.
-struct Aim {
+struct PointerTarget {
     seq: Seq,
     cone: Option<Cone>,
     chain: Option<Chain>,
@@ -68,14 +68,14 @@ pub struct SpaceTime {
     resizing: Option<Resizing>,
     /// The height that is there for all lanes.
     room: f64,
-    ink: Option<(Theme, Lang, Ink)>,
+    colours: Option<(Theme, Lang, Colours)>,
     rows: Rows,
     marks: Marks,
-    stretches: Vec<Stretch>,
+    stretches: Vec<Interval>,
     classes: Classes,
     /// The place in [`SPANS`].
     zoom: usize,
-    aim: Option<Aim>,
+    aim: Option<PointerTarget>,
     held: bool,
     still: bool,
 }
@@ -93,7 +93,7 @@ impl Component for SpaceTime {
             pulse: Pulse::new(cx.link().callback(|_| Msg::Tick)),
             resizing: None,
             room: 0.0,
-            ink: None,
+            colours: None,
             rows: Rows::default(),
             marks: Marks::default(),
             stretches: Vec::new(),
@@ -146,7 +146,7 @@ impl Component for SpaceTime {
             self.zoom = plan::fitting(frame.session().trace());
         }
         if old.frame.run != frame.run || (!frame.playing && old.frame.playing) {
-            self.ink = None;
+            self.colours = None;
         }
         self.follow(cx.props());
         true
@@ -165,7 +165,7 @@ impl Component for SpaceTime {
         let visit = scene.emit.clone();
         let onclick = move |_| {
             if let Some(seq) = aimed {
-                visit.emit(Command::Visit(seq));
+                visit.emit(Command::ExplainEvent(seq));
             }
         };
         html! {
@@ -211,7 +211,7 @@ impl SpaceTime {
     fn follow(&mut self, scene: &Scene) {
         let frame = &scene.frame;
         let looked_at = match scene.ui.subject {
-            Subject::Worker(id) => Some(id),
+            Selected::Worker(id) => Some(id),
             _ => None,
         };
         self.rows = Rows::of(frame, looked_at);
@@ -237,8 +237,8 @@ impl SpaceTime {
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>().and_then(|canvas| Canvas::of(&canvas)) else {
             return false;
         };
-        if !self.ink.as_ref().is_some_and(|(theme, lang, _)| (*theme, *lang) == (scene.ui.theme, scene.ui.lang)) {
-            self.ink = Some((scene.ui.theme, scene.ui.lang, Ink::read()));
+        if !self.colours.as_ref().is_some_and(|(theme, lang, _)| (*theme, *lang) == (scene.ui.theme, scene.ui.lang)) {
+            self.colours = Some((scene.ui.theme, scene.ui.lang, Colours::read()));
         }
         let session = scene.frame.session();
         let now = session.now();
@@ -258,7 +258,7 @@ impl SpaceTime {
             trace: session.trace(),
             classes: &self.classes.known,
             task: match scene.ui.subject {
-                Subject::Task(task) => Some(task),
+                Selected::Task(task) => Some(task),
                 _ => None,
             },
             row: self.rows.owners.iter().position(|owner| subject_of(*owner) == Some(scene.ui.subject)),
@@ -266,8 +266,8 @@ impl SpaceTime {
             cone: self.aim.as_ref().and_then(|aim| aim.cone.as_ref()),
             thread: &thread,
         };
-        if let Some((_, _, ink)) = &self.ink {
-            canvas.paint(ink, &picture);
+        if let Some((_, _, colours)) = &self.colours {
+            canvas.paint(colours, &picture);
         }
         false
     }
@@ -279,7 +279,7 @@ impl SpaceTime {
         }
         let session = cx.props().frame.session();
         let (first, end) = self.marks.range;
-        self.aim = seq.map(|seq| Aim {
+        self.aim = seq.map(|seq| PointerTarget {
             seq,
             cone: cone(session.trace(), seq, first.min(seq)..end.max(Seq(seq.0 + 1))),
             chain: chain(&session, seq),
@@ -304,15 +304,15 @@ impl SpaceTime {
                     None => format!("{at} · {what}"),
                 }
             }
-            None if self.marks.cut => scene.say(Text::LanesCut).to_owned(),
+            None if self.marks.cut => scene.translate(Text::LanesCut).to_owned(),
             None if frame.view.workers.len() > plan::WORKERS => {
                 scene.fill(Text::LanesFirst, &[&plan::WORKERS.to_string()])
             }
-            None => scene.say(Text::LanesHint).to_owned(),
+            None => scene.translate(Text::LanesHint).to_owned(),
         };
         let button = |sign: &'static str, by: i32, text: Text, at_end: bool| {
             html! {
-                <button class="plain boxed" aria-label={scene.say(text)} title={scene.say(text)} aria-disabled={at_end.to_string()}
+                <button class="plain boxed" aria-label={scene.translate(text)} title={scene.translate(text)} aria-disabled={at_end.to_string()}
                     data-testid={if by < 0 { "lanes-closer" } else { "lanes-wider" }} onclick={cx.link().callback(move |_| Msg::Zoom(by))}>{ sign }</button>
             }
         };
@@ -331,9 +331,9 @@ impl SpaceTime {
         let aimed = self.aim.as_ref().map(|aim| aim.seq);
         move |event: KeyboardEvent| {
             let key = event.key();
-            match (Way::of_key(&key), aimed) {
+            match (ArrowTarget::of_key(&key), aimed) {
                 (Some(way), _) if !event.shift_key() => link.send_message(Msg::Go(way)),
-                (None, Some(seq)) if key == "Enter" => emit.emit(Command::Visit(seq)),
+                (None, Some(seq)) if key == "Enter" => emit.emit(Command::ExplainEvent(seq)),
                 _ => return,
             }
             event.prevent_default();
@@ -342,12 +342,12 @@ impl SpaceTime {
 }
 
 /// What a click on a lane's name looks at.
-fn subject_of(owner: Owner) -> Option<Subject> {
+fn subject_of(owner: Owner) -> Option<Selected> {
     Some(match owner {
         Owner::Clients => return None,
-        Owner::Gateway => Subject::Gateway,
-        Owner::Control(id) => Subject::Replica(id),
-        Owner::Worker(id) => Subject::Worker(id),
+        Owner::Gateway => Selected::Gateway,
+        Owner::Control(id) => Selected::Replica(id),
+        Owner::Worker(id) => Selected::Worker(id),
     })
 }
 
@@ -356,14 +356,14 @@ fn name(scene: &Scene, owner: Owner, lane: f64) -> Html {
     let frame = &scene.frame;
     let alone = frame.view.control.is_empty();
     let (subject, name) = match owner {
-        Owner::Clients => (Subject::System, scene.say(Text::LaneClients).to_owned()),
-        Owner::Gateway => (Subject::Gateway, scene.say(Text::Gateway).to_owned()),
-        Owner::Control(_) if alone => (Subject::Control, scene.say(Text::LaneControl).to_owned()),
-        Owner::Control(id) => (Subject::Replica(id), frame.replica_name(id)),
-        Owner::Worker(id) => (Subject::Worker(id), frame.node_name(id)),
+        Owner::Clients => (Selected::System, scene.translate(Text::LaneClients).to_owned()),
+        Owner::Gateway => (Selected::Gateway, scene.translate(Text::Gateway).to_owned()),
+        Owner::Control(_) if alone => (Selected::Control, scene.translate(Text::LaneControl).to_owned()),
+        Owner::Control(id) => (Selected::Replica(id), frame.replica_name(id)),
+        Owner::Worker(id) => (Selected::Worker(id), frame.node_name(id)),
     };
     html! {
         <span ~style={format!("height:{lane}px")}
-            data-about={about(subject)} onclick={scene.on(Command::Look(subject))}>{ name }</span>
+            data-about={about(subject)} onclick={scene.on(Command::Select(subject))}>{ name }</span>
     }
 }

@@ -78,7 +78,7 @@ fn splitter(
         if event.buttons() & 1 == 1
             && let Some(layout) = move_to(&event)
         {
-            emit.emit(Command::Divide(layout));
+            emit.emit(Command::SetLayout(layout));
         }
     };
     let onpointerdown = |event: PointerEvent| {
@@ -91,13 +91,13 @@ fn splitter(
     let onkeydown = move |event: KeyboardEvent| {
         if let Some(layout) = step(&event) {
             event.prevent_default();
-            emit.emit(Command::Divide(layout));
+            emit.emit(Command::SetLayout(layout));
         }
     };
     let orientation = if name == "upper" { "horizontal" } else { "vertical" };
     html! {
         <div class={format!("splitter {name}")} role="separator" tabindex="0" data-testid={format!("splitter-{name}")}
-            aria-orientation={orientation} aria-label={scene.say(label)} title={scene.say(label)} aria-valuenow={value.to_string()}
-            {onpointerdown} {onpointermove} {onkeydown} ondblclick={scene.on::<MouseEvent>(Command::Divide(default))} />
+            aria-orientation={orientation} aria-label={scene.translate(label)} title={scene.translate(label)} aria-valuenow={value.to_string()}
+            {onpointerdown} {onpointermove} {onkeydown} ondblclick={scene.on::<MouseEvent>(Command::SetLayout(default))} />
     }
 }

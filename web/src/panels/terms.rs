@@ -1,7 +1,7 @@
 //! Terms over time: a lane for each control node, coloured by term; elections are striped, leaderships are solid, and who is
 //! down is dotted. A click goes to where the stretch began.
 
-use crate::state::{Command, Scene, Subject, about};
+use crate::state::{Command, Scene, Selected, about};
 use crate::widgets::plot;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
@@ -25,15 +25,15 @@ pub fn panel(scene: &Scene) -> Html {
             <div class="lane-now" ~style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
                 <span class="gantt-now" data-from="0" data-to={reach.0.to_string()}></span>
             </div>
-            <p class="soft">{ scene.words().say(Text::TermsLegend) }</p>
+            <p class="soft">{ scene.words().translate(Text::TermsLegend) }</p>
         </div>
     }
 }
 
 fn lane(scene: &Scene, node: &ControlView, reach: Time) -> Html {
     html! {
-        <div class="lane" key={node.id.0} data-about={about(Subject::Replica(node.id))}>
-            <button class="link" onclick={scene.on(Command::Look(Subject::Replica(node.id)))}>{ &node.name }</button>
+        <div class="lane" key={node.id.0} data-about={about(Selected::Replica(node.id))}>
+            <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
             <div class="line">
                 { for scene.frame.timeline.term_history().of(node.id).map(|(span, end)| stretch(scene, node, span, end, reach)) }
             </div>
@@ -53,14 +53,18 @@ fn stretch(scene: &Scene, node: &ControlView, span: RoleSpan, end: Option<Time>,
     };
     let words = scene.words();
     let period = words.label(span.period);
-    let title =
-        format!("{} · {} · {}", node.name, words.fill(Text::RoleInTerm, &[scene.say(name), &period]), stamp(span.from));
+    let title = format!(
+        "{} · {} · {}",
+        node.name,
+        words.fill(Text::RoleInTerm, &[scene.translate(name), &period]),
+        stamp(span.from)
+    );
     let said = if class == "leader" { period.clone() } else { String::new() };
     // Leaders and candidates are worth a stop of the tab key; the rest is one click away all the same.
     let tabindex = if class == "leader" { "0" } else { "-1" };
     html! {
         <button key={span.seq.0} class={classes!("reign", class, term_class(span.term))} ~style={style} data-about={format!("event-{}", span.seq.0)}
             aria-label={title} {tabindex} data-term={period} data-role={class}
-            onclick={scene.on(Command::Visit(span.seq))}>{ said }</button>
+            onclick={scene.on(Command::ExplainEvent(span.seq))}>{ said }</button>
     }
 }

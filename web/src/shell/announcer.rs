@@ -21,7 +21,7 @@ pub struct Announcer {
     /// The first event that was not heard.
     next: Seq,
     playing: bool,
-    said_ms: Option<f64>,
+    announced_ms: Option<f64>,
     /// The heaviest event since the last sentence.
     best: Option<(u8, Seq)>,
     /// The last sentence.
@@ -52,7 +52,7 @@ impl Announcer {
             (from != view.next).then(|| view.next.0.checked_sub(1)).flatten().map(Seq)
         };
         if let Some(event) = chosen.and_then(|seq| session.trace().get(seq)) {
-            self.said = wording::news(frame, lang, event) + lang.say(Text::FullStop);
+            self.said = wording::news(frame, lang, event) + lang.translate(Text::FullStop);
         } else if played && !frame.playing && view.over {
             self.said = wording::narrate(frame, lang).text;
         }
@@ -68,11 +68,11 @@ impl Announcer {
 
     /// What is said now, if it is time.
     fn choose(&mut self, now_ms: f64) -> Option<Seq> {
-        if self.said_ms.is_some_and(|said| now_ms - said < PAUSE_MS) {
+        if self.announced_ms.is_some_and(|said| now_ms - said < PAUSE_MS) {
             return None;
         }
         let best = self.best.take()?;
-        self.said_ms = Some(now_ms);
+        self.announced_ms = Some(now_ms);
         Some(best.1)
     }
 }

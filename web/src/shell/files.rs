@@ -93,7 +93,7 @@ fn as_cluster(mut files: Vec<File>) -> Command {
 }
 
 fn too_many(name: String) -> Command {
-    Command::Unread(name, format!("> {FILES_MAX} files"))
+    Command::ReadFailed(name, format!("> {FILES_MAX} files"))
 }
 
 async fn head(file: &File) -> Option<Vec<u8>> {
@@ -120,9 +120,9 @@ pub fn read(file: File, emit: Callback<Command>) {
         emit.emit(match bytes(file).await {
             Ok(bytes) => {
                 prepare(&bytes).await;
-                Command::Open(name, bytes)
+                Command::OpenFile(name, bytes)
             }
-            Err(why) => Command::Unread(name, why),
+            Err(why) => Command::ReadFailed(name, why),
         });
     });
 }
@@ -153,7 +153,7 @@ pub async fn open_database(file: &File, head: &[u8], all: &[File]) -> Option<Com
     for (bytes, file) in bytes.iter_mut().zip([file].into_iter().chain(log)) {
         match read::bytes(file.clone()).await {
             Ok(read) => *bytes = read,
-            Err(why) => return Some(Command::Unread(file.name(), why)),
+            Err(why) => return Some(Command::ReadFailed(file.name(), why)),
         }
     }
     Some(Command::Database(match Contents::read(&bytes[0], &bytes[1]) {

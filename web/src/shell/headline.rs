@@ -40,13 +40,13 @@ impl Headline {
     fn of(scene: &Scene) -> Self {
         let headline = Self::of_moment(scene);
         let view = &scene.frame.view;
-        let asked = [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.said == scene.say(*text));
+        let asked = [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.said == scene.translate(*text));
         if scene.frame.playing || scene.frame.at_end() || !(asked || view.next == Seq(0)) {
             return headline;
         }
         // Time stands still before anything happened, or before the answer.
         let run = if asked { Text::LeadRunOn } else { Text::LeadRun };
-        Self { offer: Some((scene.say(run).to_owned(), Some(Command::Play(true)))), ..headline }
+        Self { offer: Some((scene.translate(run).to_owned(), Some(Command::Play(true)))), ..headline }
     }
 
     fn of_moment(scene: &Scene) -> Self {
@@ -69,8 +69,11 @@ impl Headline {
     /// A violated safety property goes before everything else.
     fn of_violation(scene: &Scene, violation: &Violation) -> Self {
         let view = &scene.frame.view;
-        let said = breach(&scene.frame, scene.ui.lang, violation) + scene.say(Text::FullStop);
-        Self { said, offer: Some((scene.say(Text::SeeWhy).to_owned(), view.broken_at.map(Command::Visit))) }
+        let said = breach(&scene.frame, scene.ui.lang, violation) + scene.translate(Text::FullStop);
+        Self {
+            said,
+            offer: Some((scene.translate(Text::SeeWhy).to_owned(), view.broken_at.map(Command::ExplainEvent))),
+        }
     }
 
     /// Control nodes: their leader is there to be crashed, and what is down to be brought back.
@@ -112,7 +115,7 @@ impl Headline {
                 let offer = if next.is_some() { crash(next, Text::LeadCrashToo) } else { back(first) };
                 // Behind a cut a leader steps down, and the node that is down may have been a follower.
                 let text = if frame.view.cuts.is_empty() { Text::LeadWho } else { Text::LeadVacant };
-                Self { said: lang.say(text).to_owned(), offer }
+                Self { said: lang.translate(text).to_owned(), offer }
             }
         }
     }

@@ -1,6 +1,6 @@
 //! An offer: a notice with one action at the foot of the page. It covers nothing and does not block.
 
-use crate::state::offer::{Keep, Offer};
+use crate::state::offer::{Offer, SaveCommand};
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
@@ -13,15 +13,15 @@ pub fn offer(scene: &Scene) -> Html {
 
 fn bar(scene: &Scene, offer: &Offer) -> Html {
     let (request, label) = match offer {
-        Offer::Continue(entry) => (Keep::Fetch(entry.clone()), Text::Continue),
-        Offer::File(_) => (Keep::File, Text::SaveFile),
+        Offer::Continue(entry) => (SaveCommand::Fetch(entry.clone()), Text::Continue),
+        Offer::File(_) => (SaveCommand::File, Text::SaveFile),
     };
     html! {
         <div class="offer" role="status" data-testid="offer">
             <p>{ offer.sentence(scene.ui.lang) }</p>
-            <button class="plain main" data-testid="take-offer" onclick={scene.on(Command::Keep(request))}>{ scene.say(label) }</button>
-            <button class="plain square" data-testid="decline-offer" title={scene.say(Text::Decline)} aria-label={scene.say(Text::Decline)}
-                onclick={scene.on(Command::Keep(Keep::Decline))}>{ icon("close") }</button>
+            <button class="plain main" data-testid="take-offer" onclick={scene.on(Command::Saved(request))}>{ scene.translate(label) }</button>
+            <button class="plain square" data-testid="decline-offer" title={scene.translate(Text::Decline)} aria-label={scene.translate(Text::Decline)}
+                onclick={scene.on(Command::Saved(SaveCommand::Decline))}>{ icon("close") }</button>
         </div>
     }
 }

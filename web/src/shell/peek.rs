@@ -5,7 +5,7 @@
 
 use crate::browser;
 use crate::inspector::why;
-use crate::state::{Scene, Subject, subject_of};
+use crate::state::{Scene, Selected, subject_of};
 use crate::widgets::glossary::TERM;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -140,10 +140,10 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
         return event(scene, Seq(seq));
     }
     let plain =
-        |title: Text, line: &str| Some(Card { title: scene.say(title).to_owned(), lines: vec![line.to_owned()] });
+        |title: Text, line: &str| Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] });
     if word == TERM {
         let lines = vec![scene.words().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
-        return Some(Card { title: scene.words().say(Text::FigTerm), lines });
+        return Some(Card { title: scene.words().translate(Text::FigTerm), lines });
     }
     let (frame, subject) = (&scene.frame, subject_of(word)?);
     let session = frame.session();
@@ -168,8 +168,8 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
         Some(Card { title, lines })
     };
     match subject {
-        Subject::Task(_) if frame.side == Side::There => None,
-        Subject::Task(id) => {
+        Selected::Task(_) if frame.side == Side::There => None,
+        Selected::Task(id) => {
             let detail = session.task(id)?;
             let status = match detail.status {
                 TaskStatus::Waiting => Text::StatusWaiting,
@@ -182,7 +182,7 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
                 format!("{} · {}", frame.class_name(scene.ui.lang, detail.task.class), scene.fill(status, &[&node]));
             card(frame.task_name(id), state)
         }
-        Subject::Worker(id) => {
+        Selected::Worker(id) => {
             let worker = frame.worker(id)?;
             let health = match worker.health {
                 Health::Crashed => Text::Crashed,
@@ -192,13 +192,13 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
                 Health::Up => Text::Up,
             };
             let [running, waiting] = [worker.running.len(), worker.queue.length].map(|count| count.to_string());
-            card(worker.name.clone(), scene.fill(Text::PeekWorker, &[scene.say(health), &running, &waiting]))
+            card(worker.name.clone(), scene.fill(Text::PeekWorker, &[scene.translate(health), &running, &waiting]))
         }
-        Subject::Replica(id) => {
+        Selected::Replica(id) => {
             let node = frame.replica(id)?;
             let learner = node.replica.membership.learners.contains(id);
             let role = match node.health {
-                Health::Crashed => scene.say(Text::Crashed),
+                Health::Crashed => scene.translate(Text::Crashed),
                 _ => scene.words().role(node),
             };
             let period = scene.words().label(node.replica.current_term);
@@ -211,11 +211,11 @@ fn card_of(scene: &Scene, word: &str) -> Option<Card> {
             );
             Some(card)
         }
-        Subject::Container(id) => card(frame.container_name(id), String::new()),
-        Subject::Service(id) => card(frame.service_name(id), String::new()),
-        Subject::Gateway => plain(Text::GatewayTitle, scene.say(Text::GatewayHint)),
-        Subject::Control => plain(Text::Ledger, meaning(scene.ui.lang, Text::Ledger)?),
-        Subject::System => None,
+        Selected::Container(id) => card(frame.container_name(id), String::new()),
+        Selected::Service(id) => card(frame.service_name(id), String::new()),
+        Selected::Gateway => plain(Text::GatewayTitle, scene.translate(Text::GatewayHint)),
+        Selected::Control => plain(Text::Ledger, meaning(scene.ui.lang, Text::Ledger)?),
+        Selected::System => None,
     }
 }
 
@@ -231,12 +231,12 @@ fn event(scene: &Scene, seq: Seq) -> Option<Card> {
     Some(Card { title, lines: rule.into_iter().chain(cause).collect() })
 }
 
-fn is_about(event: &Event, subject: Subject) -> bool {
+fn is_about(event: &Event, subject: Selected) -> bool {
     match subject {
-        Subject::Task(id) => event.kind.task() == Some(id),
-        Subject::Worker(id) => event.site == Site::Worker(id),
-        Subject::Replica(id) => event.site == Site::Control(id),
-        Subject::Container(id) => event.kind.container() == Some(id),
+        Selected::Task(id) => event.kind.task() == Some(id),
+        Selected::Worker(id) => event.site == Site::Worker(id),
+        Selected::Replica(id) => event.site == Site::Control(id),
+        Selected::Container(id) => event.kind.container() == Some(id),
         _ => false,
     }
 }

@@ -23,7 +23,7 @@ pub fn heard(event: &MessageEvent) -> Option<(f64, Result<Order, String>)> {
 }
 
 /// Says something to the page around this one.
-pub fn say(fields: &[(&str, JsValue)]) {
+pub fn post(fields: &[(&str, JsValue)]) {
     let Some(parent) = browser::window().and_then(|window| window.parent().ok()?) else { return };
     let message = Object::new();
     let version = ("switchyard", JsValue::from(1));
@@ -41,5 +41,5 @@ pub fn answer(id: f64, result: Result<String, String>) {
         Ok(state) => [("ok", true.into()), ("state", state.into())],
         Err(error) => [("ok", false.into()), ("error", error.into())],
     };
-    say(&[&[("id", id.into())], &said[..]].concat());
+    post(&[&[("id", id.into())], &said[..]].concat());
 }

@@ -2,7 +2,7 @@
 
 use super::files;
 use crate::browser;
-use crate::sheets::menu;
+use crate::dialogs::menu;
 use crate::state::jobs::JobsRequest;
 use crate::state::{Command, Scene, Ui, when};
 use crate::widgets::icons::icon;
@@ -27,13 +27,13 @@ pub fn top_bar(scene: &Scene) -> Html {
                 event.prevent_default();
                 browser::focus("stage");
                 browser::focus_first("[data-member][tabindex='0'], #at-ledger, #field");
-            }}>{ scene.say(Text::SkipToStage) }</a>
+            }}>{ scene.translate(Text::SkipToStage) }</a>
             <h1 class="unseen">{ "Switchyard" }</h1>
             { header::places("../", lang, Some(Place::Playground)).view() }
             { chooser(scene) }
             { header::search(lang).view() }
-            <button class="plain" data-testid="share" title={scene.say(Text::ShareHint)} aria-label={scene.say(Text::Share)} onclick={scene.on(Command::Share)}>
-                { icon("share") }<span class="word">{ scene.say(Text::Share) }</span>
+            <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.on(Command::Share)}>
+                { icon("share") }<span class="word">{ scene.translate(Text::Share) }</span>
             </button>
             { menu::opener(scene) }
             { opener(scene) }
@@ -49,7 +49,7 @@ fn chooser(scene: &Scene) -> Html {
         if key == JOBS {
             return Some(Command::Jobs(JobsRequest::Open));
         }
-        library::builtins().position(|(known, _)| known == key).map(Command::Builtin)
+        library::builtins().position(|(known, _)| known == key).map(Command::OpenBuiltin)
     });
     let lang = scene.ui.lang;
     let line = |(place, (key, title)): (usize, (&'static str, &'static str))| {
@@ -58,14 +58,14 @@ fn chooser(scene: &Scene) -> Html {
     };
     let group = |group: Text| {
         let lines = library::builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
-        html! { <optgroup label={scene.say(group)}>{ for lines.map(line) }</optgroup> }
+        html! { <optgroup label={scene.translate(group)}>{ for lines.map(line) }</optgroup> }
     };
     html! {
-        <select class="chooser" aria-label={scene.say(Text::Scenario)} data-testid="scenario" {onchange}>
+        <select class="chooser" aria-label={scene.translate(Text::Scenario)} data-testid="scenario" {onchange}>
             if chosen.is_none() && !typing {
                 <option value={OWN} selected=true>{ title(scene) }</option>
             }
-            <option value={JOBS} selected={typing}>{ scene.say(Text::JobsTitle) }</option>
+            <option value={JOBS} selected={typing}>{ scene.translate(Text::JobsTitle) }</option>
             { for GROUPS.map(group) }
         </select>
     }
@@ -79,13 +79,13 @@ pub fn title(scene: &Scene) -> String {
 /// The same, outside a component.
 pub fn title_of(ui: &Ui, frame: &Frame) -> String {
     if ui.cluster.is_some() {
-        return ui.lang.say(Text::ClusterTitle).to_owned();
+        return ui.lang.translate(Text::ClusterTitle).to_owned();
     }
     if let Some(title) = ui.task.as_ref().and_then(|task| task.title(ui.lang)) {
         return title.to_owned();
     }
     if ui.writing.is_some() {
-        return ui.lang.say(Text::ScriptTitle).to_owned();
+        return ui.lang.translate(Text::ScriptTitle).to_owned();
     }
     let place = ui.builtin.or(ui.turned.as_ref().and_then(|turned| turned.builtin));
     let builtin = place.and_then(|place| library::builtins().nth(place));
@@ -93,7 +93,7 @@ pub fn title_of(ui: &Ui, frame: &Frame) -> String {
     let own = || frame.session().scenario().title.clone();
     known
         .or_else(|| Some(own()).filter(|own| !own.is_empty()))
-        .unwrap_or_else(|| ui.lang.say(Text::OwnScenario).to_owned())
+        .unwrap_or_else(|| ui.lang.translate(Text::OwnScenario).to_owned())
 }
 
 fn opener(scene: &Scene) -> Html {
@@ -102,6 +102,6 @@ fn opener(scene: &Scene) -> Html {
     // The menu clicks it: a browser asks for files at a click alone.
     html! {
         <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.rhai,.json,.gz,.swf,.csv,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"
-            aria-label={scene.say(Text::OpenHint)} {onchange} />
+            aria-label={scene.translate(Text::OpenHint)} {onchange} />
     }
 }

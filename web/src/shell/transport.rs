@@ -1,16 +1,16 @@
 //! The transport: play, step, speed, the timeline with its playhead, branches, and the time. It never moves.
 
 use crate::browser;
-use crate::sheets::branches::{chooser, seek_on, tree};
-use crate::state::action::Situation;
-use crate::state::{Command, Scene, Sheet};
+use crate::dialogs::branches::{chooser, seek_on, tree};
+use crate::state::action::ActionContext;
+use crate::state::{Command, Dialog, Scene};
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
 use switchyard_picture::layout::ring::term_class;
 use switchyard_picture::numbers::{decimal, stamp};
 use switchyard_picture::speed::Speed;
 use switchyard_picture::text::Text;
-use switchyard_picture::timeline::{Mark, Notable};
+use switchyard_picture::timeline::{Mark, TimelineMark};
 use switchyard_picture::verbs::{self, ACTIONS, Group};
 use switchyard_picture::wording;
 use web_sys::HtmlInputElement;
@@ -29,7 +29,7 @@ const MARKS_TOLD: usize = 6;
 pub fn transport(scene: &Scene) -> Html {
     let frame = &scene.frame;
     html! {
-        <footer class="transport" aria-label={scene.say(Text::Transport)}>
+        <footer class="transport" aria-label={scene.translate(Text::Transport)}>
             <div class="buttons">
                 { for ["start", "step-back", "play", "step", "end"].iter().map(|key| button(scene, key)) }
             </div>
@@ -37,7 +37,7 @@ pub fn transport(scene: &Scene) -> Html {
             <div class={classes!("course", (frame.branches.len() > 1).then_some("forked"))}>{ timeline(scene) }{ tree(scene) }</div>
             { chooser(scene) }
             { stops(scene) }
-            <output class="clock" id="clock" data-testid="time" aria-label={scene.say(Text::Time)}>
+            <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}>
                 // Written by the painter, which is the only one that knows the time of every frame.
             </output>
             if frame.behind { <span class="behind" aria-hidden="true">{ "⌛" }</span> }
@@ -47,13 +47,13 @@ pub fn transport(scene: &Scene) -> Html {
 
 fn button(scene: &Scene, key: &'static str) -> Html {
     let Some(action) = verbs::action(key) else { return html! {} };
-    let situation = Situation::of(&scene.frame, &scene.ui);
+    let situation = ActionContext::of(&scene.frame, &scene.ui);
     let rule = situation.command(action);
     let playing = scene.frame.playing;
     let (sign, label) = match (key, playing) {
-        ("play", true) => ("pause", scene.say(Text::Pause)),
-        ("play", false) => ("play", scene.say(Text::Play)),
-        _ => (key, scene.say(action.label)),
+        ("play", true) => ("pause", scene.translate(Text::Pause)),
+        ("play", false) => ("play", scene.translate(Text::Play)),
+        _ => (key, scene.translate(action.label)),
     };
     let keys = action.keys.first().map_or(String::new(), |key| format!(" ({})", verbs::shown(key)));
     let title = match &rule {
@@ -75,14 +75,14 @@ fn speed(scene: &Scene) -> Html {
     let slowed = scene.frame.speed < speed;
     let oninput = scene.emit.reform(|event: InputEvent| {
         let rung = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
-        Command::Pace(Speed::at(rung.unwrap_or_else(|| Speed::default().rung())))
+        Command::SetSpeed(Speed::at(rung.unwrap_or_else(|| Speed::default().rung())))
     });
     html! {
-        <label class="speed" title={scene.say(Text::Speed)}>
+        <label class="speed" title={scene.translate(Text::Speed)}>
             <span data-testid="speed">{ scene.frame.speed.label() }</span>
-            if slowed { <small>{ scene.say(Text::SlowedDown) }</small> }
+            if slowed { <small>{ scene.translate(Text::SlowedDown) }</small> }
             <input type="range" min="0" max={Speed::FASTEST.to_string()} step="1" value={speed.rung().to_string()}
-                aria-label={scene.say(Text::Speed)} aria-valuetext={speed.label()} {oninput} />
+                aria-label={scene.translate(Text::Speed)} aria-valuetext={speed.label()} {oninput} />
         </label>
     }
 }
@@ -95,7 +95,7 @@ fn timeline(scene: &Scene) -> Html {
     let seek = seek_on(scene, ".timeline", reach);
     let onkeydown = slider_keys(scene);
     html! {
-        <div class="timeline" role="slider" tabindex="0" data-testid="scrubber" aria-label={scene.say(Text::Scrubber)}
+        <div class="timeline" role="slider" tabindex="0" data-testid="scrubber" aria-label={scene.translate(Text::Scrubber)}
             aria-valuemin="0" aria-valuemax={(reach.0 / 1_000).to_string()} aria-valuenow={(frame.view.now.0 / 1_000).to_string()}
             aria-valuetext={stamp(frame.view.now)} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
             <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">
@@ -131,7 +131,7 @@ fn timeline(scene: &Scene) -> Html {
 }
 
 /// The marks in groups that do not overlap: each ends within `near` microseconds of its first.
-pub(crate) fn merged(mut rest: &[Notable], near: f64) -> impl Iterator<Item = &[Notable]> {
+pub(crate) fn merged(mut rest: &[TimelineMark], near: f64) -> impl Iterator<Item = &[TimelineMark]> {
     std::iter::from_fn(move || {
         let first = rest.first()?.at;
         let count = rest.iter().take_while(|notable| notable.at.since(first).0 as f64 <= near).count();
@@ -142,7 +142,7 @@ pub(crate) fn merged(mut rest: &[Notable], near: f64) -> impl Iterator<Item = &[
 }
 
 /// The class and the sign of the gravest mark of a group.
-pub(crate) fn sign(group: &[Notable]) -> (&'static str, &'static str) {
+pub(crate) fn sign(group: &[TimelineMark]) -> (&'static str, &'static str) {
     let has = |mark: Mark| group.iter().any(|notable| notable.mark == mark);
     match () {
         () if has(Mark::Crash) => ("mark bad", "✕"),
@@ -154,7 +154,7 @@ pub(crate) fn sign(group: &[Notable]) -> (&'static str, &'static str) {
 }
 
 /// What a group of marks stands for, a line for each; long groups end with how many more there are.
-fn describe_marks(scene: &Scene, group: &[Notable]) -> String {
+fn describe_marks(scene: &Scene, group: &[TimelineMark]) -> String {
     let session = scene.frame.session();
     let events = group.iter().take(MARKS_TOLD).filter_map(|notable| session.trace().get(notable.seq));
     let mut lines: Vec<_> = events
@@ -179,7 +179,7 @@ fn slider_keys(scene: &Scene) -> Callback<KeyboardEvent> {
         };
         event.prevent_default();
         let wanted = ACTIONS.iter().find(|action| action.group == Group::Time && action.keys.contains(&name));
-        let situation = Situation::of(&frame, &ui);
+        let situation = ActionContext::of(&frame, &ui);
         if let Some(Ok(command)) = wanted.map(|action| situation.command(action)) {
             emit.emit(command);
         }
@@ -199,10 +199,10 @@ pub(crate) fn density(heights: &[f64]) -> String {
 /// The door to stops and jumps; it says how many sentences are waited for.
 fn stops(scene: &Scene) -> Html {
     let count = scene.frame.stops.len();
-    let title = format!("{} (b)", scene.say(Text::StopsAction));
+    let title = format!("{} (b)", scene.translate(Text::StopsAction));
     html! {
         <button class={classes!("plain", "square", "stops", (count > 0).then_some("set"))} data-testid="open-stops" title={title}
-            aria-label={scene.say(Text::StopsAction)} onclick={scene.on(Command::Lay(Sheet::Stops))}>
+            aria-label={scene.translate(Text::StopsAction)} onclick={scene.on(Command::ToggleDialog(Dialog::Stops))}>
             { icon("stop") }if count > 0 { <sup>{ count }</sup> }
         </button>
     }
@@ -215,10 +215,11 @@ mod tests {
 
     #[test]
     fn near_marks_are_one() {
-        let marks = [0, 5, 10, 11, 30].map(|at| Notable { at: Time(at), seq: Seq(at), mark: Mark::Down, node: None });
+        let marks =
+            [0, 5, 10, 11, 30].map(|at| TimelineMark { at: Time(at), seq: Seq(at), mark: Mark::Down, node: None });
         let sizes: Vec<_> = merged(&marks, 10.0).map(<[_]>::len).collect();
         assert_eq!(sizes, [3, 1, 1]);
-        let pair = [marks[0], Notable { mark: Mark::Crash, ..marks[1] }];
+        let pair = [marks[0], TimelineMark { mark: Mark::Crash, ..marks[1] }];
         assert_eq!(sign(&pair), ("mark bad", "✕"));
     }
 }

@@ -20,7 +20,7 @@ extern "C" {
 #[derive(Default)]
 pub(super) struct Batch {
     /// The places of the marks of each look.
-    by_look: Vec<Vec<f32>>,
+    by_style: Vec<Vec<f32>>,
     /// What is handed over: looks and how many have them, and all places.
     runs: Vec<u32>,
     places: Vec<f32>,
@@ -29,15 +29,15 @@ pub(super) struct Batch {
 impl Batch {
     /// One more mark of a look.
     pub(super) fn add<const N: usize>(&mut self, look: usize, place: [f32; N]) {
-        if self.by_look.len() <= look {
-            self.by_look.resize_with(look + 1, Vec::new);
+        if self.by_style.len() <= look {
+            self.by_style.resize_with(look + 1, Vec::new);
         }
-        self.by_look[look].extend_from_slice(&place);
+        self.by_style[look].extend_from_slice(&place);
     }
 
     /// True when there is nothing to draw.
     pub(super) fn is_empty(&self) -> bool {
-        self.by_look.iter().all(Vec::is_empty)
+        self.by_style.iter().all(Vec::is_empty)
     }
 
     /// Draws all as discs on a canvas that is wiped before, and forgets them.
@@ -57,7 +57,7 @@ impl Batch {
     fn line_up(&mut self, numbers: usize) {
         self.runs.clear();
         self.places.clear();
-        for (look, places) in self.by_look.iter_mut().enumerate().filter(|(_, places)| !places.is_empty()) {
+        for (look, places) in self.by_style.iter_mut().enumerate().filter(|(_, places)| !places.is_empty()) {
             self.runs.extend([look as u32, (places.len() / numbers) as u32]);
             self.places.append(places);
         }

@@ -9,7 +9,7 @@ use crate::widgets::script::entry;
 use switchyard_picture::script::role_of;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::story::{Story, told};
+use switchyard_picture::wording::story::{StageCaption, told};
 use yew::{Component, Context, Html, html};
 
 /// How long a sentence stays at least while time passes, in milliseconds.
@@ -17,13 +17,13 @@ const READ_MS: f64 = 1_600.0;
 
 /// The caption.
 pub struct Caption {
-    story: Story,
+    story: StageCaption,
     /// When the sentence came.
     since_ms: f64,
 }
 
 /// The caption of what the stage shows.
-fn story(scene: &Scene) -> Story {
+fn story(scene: &Scene) -> StageCaption {
     let picture = scene.ui.shows_picture(&scene.frame).then(|| Picture::of_subject(scene.frame.subject)).flatten();
     picture.map_or(told as fn(&_, _) -> _, |picture| picture.caption)(&scene.frame, scene.ui.lang)
 }
@@ -36,8 +36,8 @@ fn switch(scene: &Scene) -> Html {
     html! {
         <>
             { role.map(|role| entry(scene, role, "picture-write")) }
-            <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.say(label)} onclick={scene.on(Command::Picture(!is_shown))}>
-                { icon(sign) }<span class="word">{ scene.say(label) }</span>
+            <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.translate(label)} onclick={scene.on(Command::ShowPicture(!is_shown))}>
+                { icon(sign) }<span class="word">{ scene.translate(label) }</span>
             </button>
         </>
     }
@@ -72,20 +72,20 @@ impl Component for Caption {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let Story { said, more } = &self.story;
+        let StageCaption { said, more } = &self.story;
         if scene.ui.present.is_some() {
             return html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> };
         }
         let layout = scene.ui.layout;
-        let closer = Layout { closer: !layout.closer, ..layout };
-        let label = if layout.closer { Text::LessClose } else { Text::LookCloser };
+        let shows_details = Layout { shows_details: !layout.shows_details, ..layout };
+        let label = if layout.shows_details { Text::LessClose } else { Text::LookCloser };
         html! {
             <div class="caption">
                 <p data-testid="narration"><strong>{ said }</strong>if !more.is_empty() { { " " }<span>{ more }</span> }</p>
                 if scene.ui.has_picture(&scene.frame) { { switch(scene) } }
                 if scene.ui.embed.is_none() && scene.ui.task.is_none() && scene.ui.writing.is_none() {
-                    <button class="plain boxed" data-testid="closer" aria-pressed={layout.closer.to_string()} onclick={scene.on(Command::Divide(closer))}>
-                        { scene.say(label) }{ icon(if layout.closer { "down" } else { "up" }) }
+                    <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.on(Command::SetLayout(shows_details))}>
+                        { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }
                     </button>
                 }
             </div>

@@ -1,6 +1,6 @@
 //! The mark of one message: a circle whose shape and colour say what it is, with a sign inside an answer.
 
-use super::look::Look;
+use super::style::Style;
 use switchyard_picture::layout::geometry::Point;
 use switchyard_picture::layout::message::{MINUS, PLUS};
 use switchyard_picture::numbers;
@@ -15,7 +15,7 @@ pub(super) struct Dot {
     sign: Option<Element>,
     says: Option<bool>,
     /// `None` while it stands for nothing.
-    look: Option<Look>,
+    look: Option<Style>,
     at: Option<Point>,
 }
 
@@ -42,10 +42,10 @@ impl Dot {
         if self.look.take().is_some() {
             write(&self.circle, "class", "off");
         }
-        self.say(document, layer, None);
+        self.set_label(document, layer, None);
     }
 
-    pub(super) fn look(&mut self, look: Look) {
+    pub(super) fn look(&mut self, look: Style) {
         if self.look != Some(look) {
             write(&self.circle, "class", &look.class());
             self.look = Some(look);
@@ -53,7 +53,7 @@ impl Dot {
     }
 
     /// Puts a plus or a minus inside.
-    pub(super) fn say(&mut self, document: &Document, layer: &Element, granted: Option<bool>) {
+    pub(super) fn set_label(&mut self, document: &Document, layer: &Element, granted: Option<bool>) {
         if self.says == granted {
             return;
         }

@@ -7,8 +7,8 @@
 
 use super::batch::{self, Batch};
 use crate::browser::{self, Resizing};
-use crate::state::{Command, Scene, Subject};
-use crate::widgets::ink::Ink;
+use crate::state::{Command, Scene, Selected};
+use crate::widgets::colour::Colours;
 use js_sys::Array;
 use switchyard::ids::{NodeId, RegionId};
 use switchyard::view::{Health, WorkerView};
@@ -56,13 +56,13 @@ struct Planned {
 
 /// How a tile looks.
 #[derive(Clone, Copy, PartialEq)]
-struct Face {
+struct TileStyle {
     heat: Heat,
     /// Those that wait, as far as the bar shows them.
     waiting: u8,
 }
 
-impl Face {
+impl TileStyle {
     fn of(worker: &WorkerView) -> Self {
         Self { heat: Heat::of(worker), waiting: worker.queue.length.min(FULL) as u8 }
     }
@@ -81,9 +81,9 @@ pub struct Field {
     plan: Plan,
     /// What the plan was made for.
     planned: Planned,
-    ink: Option<(Theme, Lang, Ink)>,
+    colours: Option<(Theme, Lang, Colours)>,
     /// How each tile was painted last, and whether some had frames.
-    painted: Vec<Face>,
+    painted: Vec<TileStyle>,
     framed: bool,
     batch: Batch,
     aim: Option<NodeId>,
@@ -105,7 +105,7 @@ impl Component for Field {
             scroll: (0, 0),
             plan: Plan::default(),
             planned: Planned::default(),
-            ink: None,
+            colours: None,
             painted: Vec::new(),
             framed: false,
             batch: Batch::default(),
@@ -131,7 +131,7 @@ impl Component for Field {
             Msg::Leave => return self.aim.take().is_some(),
             Msg::Go(columns, rows) => {
                 let here = self.aim.or(match cx.props().ui.subject {
-                    Subject::Worker(id) => Some(id),
+                    Selected::Worker(id) => Some(id),
                     _ => None,
                 });
                 self.aim = self.plan.beside(here, columns, rows);
@@ -146,7 +146,7 @@ impl Component for Field {
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         if old.frame.playing != cx.props().frame.playing {
-            self.ink = None;
+            self.colours = None;
         }
         true
     }
@@ -157,7 +157,7 @@ impl Component for Field {
         let link = cx.link();
         let (width, height) = (self.room.0 * self.zoom, self.room.1 * self.zoom);
         let chosen = match scene.ui.subject {
-            Subject::Worker(id) => Some(id),
+            Selected::Worker(id) => Some(id),
             _ => None,
         };
         let place = |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
@@ -165,7 +165,7 @@ impl Component for Field {
         let emit = scene.emit.clone();
         let onclick = move |_| {
             if let Some(id) = aimed {
-                emit.emit(Command::Look(Subject::Worker(id)));
+                emit.emit(Command::Select(Selected::Worker(id)));
             }
         };
         let finger = |down: bool| {
@@ -198,7 +198,7 @@ impl Component for Field {
         };
         let button = |sign: &'static str, by: Option<f64>, text: Text, id: &'static str| {
             html! {
-                <button class="plain boxed" data-testid={id} title={scene.say(text)} aria-label={scene.say(text)}
+                <button class="plain boxed" data-testid={id} title={scene.translate(text)} aria-label={scene.translate(text)}
                     onclick={link.callback(move |_| Msg::Zoom(by))}>{ sign }</button>
             }
         };
@@ -269,7 +269,7 @@ impl Field {
                 ("ArrowRight", _) => link.send_message(Msg::Go(1, 0)),
                 ("ArrowUp", _) => link.send_message(Msg::Go(0, -1)),
                 ("ArrowDown", _) => link.send_message(Msg::Go(0, 1)),
-                ("Enter", Some(id)) => emit.emit(Command::Look(Subject::Worker(id))),
+                ("Enter", Some(id)) => emit.emit(Command::Select(Selected::Worker(id))),
                 _ => return,
             }
             event.prevent_default();
@@ -282,7 +282,11 @@ impl Field {
         let tell = |worker: &WorkerView| {
             let health = if worker.health == Health::Crashed { Text::Crashed } else { Text::Up };
             let [running, waiting] = [worker.running.len(), worker.queue.length].map(|count| count.to_string());
-            format!("{} · {}", worker.name, scene.fill(Text::PeekWorker, &[scene.say(health), &running, &waiting]))
+            format!(
+                "{} · {}",
+                worker.name,
+                scene.fill(Text::PeekWorker, &[scene.translate(health), &running, &waiting])
+            )
         };
         if let Some(worker) = self.aim.and_then(|id| scene.frame.worker(id)) {
             return tell(worker);
@@ -308,19 +312,20 @@ impl Field {
         self.lay(cx);
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else { return };
         let Some((pen, wiped)) = batch::pen(&canvas, width, height) else { return };
-        let dressed = self.ink.as_ref().is_some_and(|ink| (ink.0, ink.1) == (scene.ui.theme, scene.ui.lang));
+        let dressed =
+            self.colours.as_ref().is_some_and(|colours| (colours.0, colours.1) == (scene.ui.theme, scene.ui.lang));
         if !dressed {
-            self.ink = Some((scene.ui.theme, scene.ui.lang, Ink::read()));
+            self.colours = Some((scene.ui.theme, scene.ui.lang, Colours::read()));
         }
-        let Some((_, _, ink)) = &self.ink else { return };
-        let faces: Vec<_> = shown.iter().map(|worker| Face::of(worker)).collect();
+        let Some((_, _, colours)) = &self.colours else { return };
+        let faces: Vec<_> = shown.iter().map(|worker| TileStyle::of(worker)).collect();
         let differing = &scene.frame.contrast.workers;
         // Frames reach beyond their tiles.
         let framed = std::mem::replace(&mut self.framed, !differing.is_empty()) || self.framed;
         let all = framed || anew || wiped || !dressed || self.painted.len() != faces.len();
         if all {
             pen.clear_rect(0.0, 0.0, width, height);
-            self.names(&pen, ink);
+            self.names(&pen, colours);
         }
         let fine = faces.len() <= TILES;
         for (place, (face, tile)) in faces.iter().zip(&self.plan.tiles).enumerate() {
@@ -340,15 +345,15 @@ impl Field {
                 self.batch.add(BAR, [x, (tile.y + side - high) as f32, wide as f32, high as f32]);
             }
         }
-        self.batch.draw_boxes(&pen, &looks(ink));
-        self.differing(&pen, ink, differing);
+        self.batch.draw_boxes(&pen, &looks(colours));
+        self.differing(&pen, colours, differing);
         self.painted = faces;
     }
 
-    fn names(&self, pen: &CanvasRenderingContext2d, ink: &Ink) {
+    fn names(&self, pen: &CanvasRenderingContext2d, colours: &Colours) {
         pen.set_global_alpha(1.0);
-        pen.set_fill_style_str(&ink.soft);
-        pen.set_font(&format!("11px {}", ink.face));
+        pen.set_fill_style_str(&colours.soft);
+        pen.set_font(&format!("11px {}", colours.face));
         for (name, x, y) in &self.plan.names {
             // A name that the canvas does not draw is told by the tiles.
             let _ = pen.fill_text(name, *x, *y);
@@ -356,7 +361,7 @@ impl Field {
     }
 
     /// A frame around each tile that is not the same in the branch that is compared.
-    fn differing(&self, pen: &CanvasRenderingContext2d, ink: &Ink, workers: &[NodeId]) {
+    fn differing(&self, pen: &CanvasRenderingContext2d, colours: &Colours, workers: &[NodeId]) {
         if workers.is_empty() {
             return;
         }
@@ -365,7 +370,7 @@ impl Field {
             pen.rect(tile.x - 0.5, tile.y - 0.5, tile.side() + 1.0, tile.side() + 1.0);
         }
         pen.set_global_alpha(1.0);
-        pen.set_stroke_style_str(&ink.ink);
+        pen.set_stroke_style_str(&colours.text);
         pen.set_line_width(1.5);
         pen.stroke();
     }
@@ -395,9 +400,10 @@ const HEAT: usize = 1;
 const BAR: usize = HEAT + Heat::ALL.len();
 
 /// How rectangles look, as `static/scripts/painter.js` wants it.
-fn looks(ink: &Ink) -> Array {
+fn looks(colours: &Colours) -> Array {
     let wipe = [("", 1.0)].into_iter();
-    let all = wipe.chain(Heat::ALL.iter().map(|heat| heat_look(*heat, ink))).chain([(ink.ink.as_str(), 0.75)]);
+    let all =
+        wipe.chain(Heat::ALL.iter().map(|heat| heat_style(*heat, colours))).chain([(colours.text.as_str(), 0.75)]);
     all.map(|(colour, opacity)| Array::of2(&JsValue::from_str(colour), &JsValue::from_f64(opacity))).collect()
 }
 
@@ -411,18 +417,18 @@ pub fn legend(scene: &Scene) -> Html {
     ];
     let item = |(heat, text): (Heat, Text)| {
         let class = format!("heat {}", heat.class());
-        html! { <li><span {class}></span>{ scene.say(text) }</li> }
+        html! { <li><span {class}></span>{ scene.translate(text) }</li> }
     };
     html! { <>{ for shades.into_iter().map(item) }</> }
 }
 
 /// Its colour and opacity.
-fn heat_look(heat: Heat, ink: &Ink) -> (&str, f64) {
+fn heat_style(heat: Heat, colours: &Colours) -> (&str, f64) {
     match heat {
-        Heat::Down => (&ink.bad, 0.85),
-        Heat::Idle => (&ink.soft, 0.18),
-        Heat::Busy => (&ink.accent, 0.42),
-        Heat::Warm => (ink.class(1), 0.75),
-        Heat::Hot => (ink.class(1), 1.0),
+        Heat::Down => (&colours.bad, 0.85),
+        Heat::Idle => (&colours.soft, 0.18),
+        Heat::Busy => (&colours.accent, 0.42),
+        Heat::Warm => (colours.class(1), 0.75),
+        Heat::Hot => (colours.class(1), 1.0),
     }
 }

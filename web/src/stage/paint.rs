@@ -6,7 +6,7 @@
 //! much. A paused page is not painted.
 
 use super::dot::{Dot, write};
-use super::look::Look;
+use super::style::Style;
 use super::swarm::Swarm;
 use crate::browser;
 use crate::state::tiles::Tiles;
@@ -226,13 +226,13 @@ impl Painter {
             let share = self.share(&message, now);
             if let Some(swarm) = &mut swarm {
                 if let Some(ends) = over_the_map(&self.plan, self.side, &message, swarm.frame, tiles) {
-                    swarm.add(Look::of(&message, world), ends, share);
+                    swarm.add(Style::of(&message, world), ends, share);
                     continue;
                 }
                 // Control nodes are few, and their answers have signs.
                 let votes = matches!((message.from, message.to), (Site::Control(_), Site::Control(_)));
                 if let Some(point) = self.place(&message, share).filter(|_| !votes) {
-                    swarm.add(Look::of(&message, world), [point; 2], 0.0);
+                    swarm.add(Style::of(&message, world), [point; 2], 0.0);
                     continue;
                 }
             }
@@ -242,8 +242,8 @@ impl Painter {
                 self.dots.push(dot);
             }
             let dot = &mut self.dots[used];
-            dot.look(Look::of(&message, world));
-            dot.say(document, &layer, message.granted);
+            dot.look(Style::of(&message, world));
+            dot.set_label(document, &layer, message.granted);
             dot.move_to(point);
             used += 1;
         }

@@ -1,7 +1,7 @@
 //! Components that the gateway, the ring and the cards share.
 
 use crate::browser;
-use crate::state::{Command, Subject};
+use crate::state::{Command, Selected};
 use yew::{Callback, Html, MouseEvent, html};
 
 /// The mark of a node that is cut off from a control node.
@@ -11,12 +11,12 @@ pub(super) fn cut_mark(cut: Option<&str>) -> Html {
 }
 
 /// Opens the inspector on a part of the stage. A key press moves the focus there, and Escape moves it back.
-pub(super) fn inspect(emit: &Callback<Command>, subject: Subject) -> Callback<MouseEvent> {
+pub(super) fn inspect(emit: &Callback<Command>, subject: Selected) -> Callback<MouseEvent> {
     emit.reform(move |event: MouseEvent| {
         // A click that no pointer made.
         if event.detail() == 0 {
             browser::focus_soon("subject".to_owned());
         }
-        Command::Look(subject)
+        Command::Select(subject)
     })
 }

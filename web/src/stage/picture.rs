@@ -3,11 +3,11 @@
 use super::mirror::{Mirrored, mirror};
 use super::rove;
 use crate::browser;
-use crate::state::{Command, Scene, Subject, Ui, about};
+use crate::state::{Command, Scene, Selected, Ui, about};
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard_diagram::svg::{Element, FACE, Ink, Pen, number};
+use switchyard_diagram::svg::{Colour, Element, FACE, SvgBuilder, number};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::subject::{Canvas, Picture, Touch};
+use switchyard_picture::subject::{Canvas, ClickAction, Picture};
 use switchyard_picture::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element as Dom, Event};
@@ -29,7 +29,7 @@ pub fn picture(scene: &Scene) -> Html {
             Some(command) => {
                 event.prevent_default();
                 event.stop_propagation();
-                if matches!(command, Command::Look(_)) {
+                if matches!(command, Command::Select(_)) {
                     browser::focus_soon("subject".to_owned());
                 }
                 pressed.emit(command);
@@ -40,7 +40,7 @@ pub fn picture(scene: &Scene) -> Html {
         <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.subject.key()} data-group="" {onclick} {onkeydown}
             onfocusin={|event: FocusEvent| rove::note_focus(&event)}>
             <Stylesheet text={SHEET} />
-            <svg id="drawing" role="group" aria-label={scene.say(Text::Picture)} font-family={FACE} />
+            <svg id="drawing" role="group" aria-label={scene.translate(Text::Picture)} font-family={FACE} />
             <p class="unseen" id="description" data-testid="description"></p>
         </div>
     }
@@ -49,19 +49,19 @@ pub fn picture(scene: &Scene) -> Html {
 /// What the part of the picture that an event happened in asks for.
 fn command(event: &Event) -> Option<Command> {
     let touched = event.target()?.dyn_into::<Dom>().ok()?.closest("[data-touch]").ok()??;
-    Some(match Touch::parse(&touched.get_attribute("data-touch")?)? {
-        Touch::Seek(at) => Command::Seek(at),
-        touch => Command::Look(selected(touch)?),
+    Some(match ClickAction::parse(&touched.get_attribute("data-touch")?)? {
+        ClickAction::Seek(at) => Command::Seek(at),
+        touch => Command::Select(selected(touch)?),
     })
 }
 
-fn selected(touch: Touch) -> Option<Subject> {
+fn selected(touch: ClickAction) -> Option<Selected> {
     Some(match touch {
-        Touch::Worker(id) => Subject::Worker(id),
-        Touch::Replica(id) => Subject::Replica(id),
-        Touch::Task(id) => Subject::Task(id),
-        Touch::Container(id) => Subject::Container(id),
-        Touch::Seek(_) => return None,
+        ClickAction::Worker(id) => Selected::Worker(id),
+        ClickAction::Replica(id) => Selected::Replica(id),
+        ClickAction::Task(id) => Selected::Task(id),
+        ClickAction::Container(id) => Selected::Container(id),
+        ClickAction::Seek(_) => return None,
     })
 }
 
@@ -92,7 +92,7 @@ impl PicturePainter {
             let zoom = (shape.width() / width).min(shape.height() / height).max(1.0);
             self.size = [shape.width() / zoom, shape.height() / zoom];
         }
-        let (canvas, mut pen) = (Canvas::new(frame, ui.lang, self.size), Pen::painting(Ink::variable));
+        let (canvas, mut pen) = (Canvas::new(frame, ui.lang, self.size), SvgBuilder::painting(Colour::variable));
         let height = (picture.draw)(&mut pen, &canvas).max(canvas.area.height);
         let view_box = format!("0 0 {} {}", number(canvas.area.width), number(height));
         if drawing.get_attribute("viewBox").as_ref() != Some(&view_box) {
@@ -113,9 +113,9 @@ impl PicturePainter {
 
 /// Makes buttons of what can be touched, the first of them the stop of the tab key. Other text is hidden from screen readers,
 /// which have the description.
-fn annotate(elements: &mut [Element], chosen: Subject, is_first: &mut bool) {
+fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
     for element in elements {
-        let touch = element.attribute("data-touch").and_then(Touch::parse);
+        let touch = element.attribute("data-touch").and_then(ClickAction::parse);
         let mut add = |name, value: &str| element.attributes.push((name, value.to_owned()));
         let Some(touch) = touch else {
             if element.name == "text" {

@@ -8,14 +8,16 @@
 use super::dot::coordinate;
 use super::parts::inspect;
 use super::rove;
-use crate::state::{Command, Scene, Subject, about};
+use crate::state::{Command, Scene, Selected, about};
 use crate::widgets::glossary::TERM;
 use switchyard::consensus::Role;
 use switchyard::trace::Site;
 use switchyard::view::{Health, View};
 use switchyard_picture::frame::Side;
 use switchyard_picture::layout::cuts;
-use switchyard_picture::layout::ring::{Ballot, CROWN, Seat, ballot_at, middle_said, seat_at, side_of, term_class};
+use switchyard_picture::layout::ring::{
+    Ballot, CROWN, ControlNodeModel, ballot_at, centre_label, seat_at, side_of, term_class,
+};
 use switchyard_picture::numbers;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::vocabulary::Vocabulary;
@@ -26,17 +28,17 @@ pub fn ring(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     let count = nodes.len();
     let words = scene.words();
-    let leader = scene.frame.leader().map(|leader| Subject::Replica(leader.id));
-    let stop = rove::stop(&scene.ui, nodes.iter().map(|node| Subject::Replica(node.id)), leader);
+    let leader = scene.frame.leader().map(|leader| Selected::Replica(leader.id));
+    let stop = rove::stop(&scene.ui, nodes.iter().map(|node| Selected::Replica(node.id)), leader);
     html! {
         <div class={classes!("ring", (count > 5).then_some("crowded"))} data-testid="ring" data-group="" onkeydown={rove::keys}>
             <div class="hub" data-site="hub"></div>
             { mesh(&scene.frame.view) }
             <div class="middle">{ middle(scene) }</div>
             { for nodes.iter().enumerate().map(|(place, node)| html! {
-                <Glyph key={node.id.0} seat={Seat::of(node, nodes, words)} {place} {count} {words}
+                <Glyph key={node.id.0} seat={ControlNodeModel::of(node, nodes, words)} {place} {count} {words}
                     differs={scene.frame.contrast.control.contains(&node.id)} side={scene.frame.side}
-                    chosen={scene.ui.subject == Subject::Replica(node.id)} stop={stop == Some(Subject::Replica(node.id))} emit={scene.emit.clone()} />
+                    chosen={scene.ui.subject == Selected::Replica(node.id)} stop={stop == Some(Selected::Replica(node.id))} emit={scene.emit.clone()} />
             }) }
         </div>
     }
@@ -88,13 +90,13 @@ fn mesh(view: &View) -> Html {
 }
 
 fn middle(scene: &Scene) -> Html {
-    let Some([term, said, committed]) = middle_said(&scene.frame, scene.ui.lang) else { return html! {} };
+    let Some([term, said, committed]) = centre_label(&scene.frame, scene.ui.lang) else { return html! {} };
     html! { <><strong data-about={TERM}>{ term }</strong><span>{ said }</span><span>{ committed }</span></> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
-    seat: Seat,
+    seat: ControlNodeModel,
     place: usize,
     count: usize,
     words: Vocabulary,
@@ -112,12 +114,12 @@ fn Glyph(props: &Props) -> Html {
     let Props { seat, place, count, words, chosen, stop, differs, side: stage, emit } = props;
     let [x, y] = seat_at(*place, *count);
     let id = seat.id;
-    let subject = Subject::Replica(id);
+    let subject = Selected::Replica(id);
     let hold = rove::hold(emit, subject);
     let (lang, role) = (words.lang, seat.part);
     let (health, condition) = seat.condition();
-    let state = condition.map_or(role, |text| lang.say(text));
-    let rest = if condition.is_some() { role } else { lang.say(Text::Up) };
+    let state = condition.map_or(role, |text| lang.translate(text));
+    let rest = if condition.is_some() { role } else { lang.translate(Text::Up) };
     let rest = words.fill(Text::ReplicaLabel, &[&seat.period, rest]);
     let side = side_of([x, y]);
     html! {
@@ -142,7 +144,7 @@ fn Glyph(props: &Props) -> Html {
                     <g class="badge"><circle cx="64" cy="16" r="10" /><path d="M60 12l8 8M68 12l-8 8" /></g>
                 }
             </svg>
-            <span class="seat-name">{ &seat.name }{ " " }<small>{ state }</small></span><span class="unseen">{ rest }if *differs { { ", " }{ lang.say(Text::Differs) } }</span>
+            <span class="seat-name">{ &seat.name }{ " " }<small>{ state }</small></span><span class="unseen">{ rest }if *differs { { ", " }{ lang.translate(Text::Differs) } }</span>
         </button>
     }
 }
@@ -151,7 +153,7 @@ fn Glyph(props: &Props) -> Html {
 pub fn legend(scene: &Scene) -> Html {
     let sample = |inside: Html, text: Text| {
         html! {
-            <li class="t-0"><svg class="sample seat-sample" viewBox="0 0 80 80" aria-hidden="true">{ inside }</svg>{ scene.say(text) }</li>
+            <li class="t-0"><svg class="sample seat-sample" viewBox="0 0 80 80" aria-hidden="true">{ inside }</svg>{ scene.translate(text) }</li>
         }
     };
     let crown = html! { <path class="body" d="M8 66l6-40 16 16 10-26 10 26 16-16 6 40z" /> };
@@ -169,7 +171,7 @@ pub fn legend(scene: &Scene) -> Html {
     }
 }
 
-fn body(seat: &Seat) -> Html {
+fn body(seat: &ControlNodeModel) -> Html {
     match seat.shape() {
         "learner" => html! { <rect class="body" x="15" y="15" width="50" height="50" rx="12" /> },
         _ => html! { <circle class="body" cx="40" cy="40" r="29" /> },

@@ -3,13 +3,13 @@
 //! The ring is one stop of the tab key, and so are the cards. Inside, an arrow goes to the nearest node that lies that way,
 //! Home and End to the first and the last. Only where keys brought the focus: after a click the arrows are the page's.
 
-use crate::state::{Command, Subject, Ui};
-use crate::widgets::arrows::Way;
+use crate::state::{Command, Selected, Ui};
+use crate::widgets::arrows::FocusMove;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, FocusEvent, KeyboardEvent, TargetCast};
 
-impl Way {
+impl FocusMove {
     /// The place that lies this way: near is good, straight ahead is better. At the end of a row, the next row begins.
     fn member(self, here: usize, places: &[(f64, f64)]) -> Option<usize> {
         let (x, y) = *places.get(here)?;
@@ -39,7 +39,7 @@ impl Way {
 }
 
 /// The member of a group that the tab key leads to: the one that had the focus last, else the selected one, else `first`.
-pub fn stop(ui: &Ui, mut members: impl Iterator<Item = Subject>, first: Option<Subject>) -> Option<Subject> {
+pub fn stop(ui: &Ui, mut members: impl Iterator<Item = Selected>, first: Option<Selected>) -> Option<Selected> {
     let (mut chosen, mut any) = (None, None);
     for member in &mut members {
         if ui.held.contains(&Some(member)) {
@@ -63,10 +63,10 @@ pub fn tabindex(is_stop: bool) -> &'static str {
 const BY_KEYS: &str = "data-keys";
 
 /// Notes that a member has the focus.
-pub fn hold(emit: &Callback<Command>, subject: Subject) -> Callback<FocusEvent> {
+pub fn hold(emit: &Callback<Command>, subject: Selected) -> Callback<FocusEvent> {
     emit.reform(move |event: FocusEvent| {
         note_focus(&event);
-        Command::Hold(subject)
+        Command::Focus(subject)
     })
 }
 
@@ -83,7 +83,7 @@ pub fn keys(event: KeyboardEvent) {
     if event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key() {
         return;
     }
-    let Some(way) = Way::of_key(&event.key()) else { return };
+    let Some(way) = FocusMove::of_key(&event.key()) else { return };
     let Some(focused) = event.target_dyn_into::<Element>() else { return };
     if !focused.has_attribute(BY_KEYS) {
         return;
@@ -115,7 +115,7 @@ mod tests {
     use super::*;
     use switchyard::ids::{NodeId, ReplicaId};
 
-    const ALL: [Way; 4] = [Way::Left, Way::Right, Way::Up, Way::Down];
+    const ALL: [FocusMove; 4] = [FocusMove::Left, FocusMove::Right, FocusMove::Up, FocusMove::Down];
 
     #[test]
     fn arrows_reach_every_node_of_a_ring_of_any_size() {
@@ -145,25 +145,32 @@ mod tests {
     #[test]
     fn arrows_keep_to_rows_and_columns_of_cards() {
         let places: Vec<_> = (0..8).map(|n| (f64::from(n % 4) * 130.0, f64::from(n / 4) * 120.0)).collect();
-        let from = |here, way: Way| way.member(here, &places);
-        assert_eq!([from(1, Way::Right), from(1, Way::Down), from(6, Way::Up)], [Some(2), Some(5), Some(2)]);
-        assert_eq!([from(3, Way::Right), from(4, Way::Left)], [Some(4), Some(3)], "a row goes on in the next");
-        assert_eq!([from(7, Way::Right), from(0, Way::Left), from(0, Way::Up)], [None; 3]);
-        assert_eq!([from(5, Way::First), from(5, Way::Last)], [Some(0), Some(7)]);
+        let from = |here, way: FocusMove| way.member(here, &places);
+        assert_eq!(
+            [from(1, FocusMove::Right), from(1, FocusMove::Down), from(6, FocusMove::Up)],
+            [Some(2), Some(5), Some(2)]
+        );
+        assert_eq!(
+            [from(3, FocusMove::Right), from(4, FocusMove::Left)],
+            [Some(4), Some(3)],
+            "a row goes on in the next"
+        );
+        assert_eq!([from(7, FocusMove::Right), from(0, FocusMove::Left), from(0, FocusMove::Up)], [None; 3]);
+        assert_eq!([from(5, FocusMove::First), from(5, FocusMove::Last)], [Some(0), Some(7)]);
     }
 
     #[test]
     fn the_tab_key_leads_to_who_had_the_focus_then_to_who_is_selected_then_to_the_leader() {
-        let ring = || (0..3).map(|n| Subject::Replica(ReplicaId(n)));
-        let leader = Some(Subject::Replica(ReplicaId(2)));
+        let ring = || (0..3).map(|n| Selected::Replica(ReplicaId(n)));
+        let leader = Some(Selected::Replica(ReplicaId(2)));
         let mut ui = Ui::default();
         assert_eq!(stop(&ui, ring(), leader), leader);
-        assert_eq!(stop(&ui, ring(), None), Some(Subject::Replica(ReplicaId(0))));
-        ui.subject = Subject::Replica(ReplicaId(1));
+        assert_eq!(stop(&ui, ring(), None), Some(Selected::Replica(ReplicaId(0))));
+        ui.subject = Selected::Replica(ReplicaId(1));
         assert_eq!(stop(&ui, ring(), leader), Some(ui.subject));
-        ui.held[1] = Some(Subject::Worker(NodeId(0)));
+        ui.held[1] = Some(Selected::Worker(NodeId(0)));
         assert_eq!(stop(&ui, ring(), leader), Some(ui.subject), "what had the focus is in another group");
-        ui.held[0] = Some(Subject::Replica(ReplicaId(0)));
+        ui.held[0] = Some(Selected::Replica(ReplicaId(0)));
         assert_eq!(stop(&ui, ring(), leader), ui.held[0]);
     }
 }

@@ -1,8 +1,8 @@
 //! Messages by the thousand: small marks on a canvas over the map, painted anew with every frame by one call.
 
 use super::batch::{self, Batch};
-use super::look::Look;
-use crate::widgets::ink::Ink;
+use super::style::Style;
+use crate::widgets::colour::Colours;
 use js_sys::Array;
 use switchyard_picture::layout::geometry::{Point, Rect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -40,17 +40,17 @@ impl Swarm {
         size(width, height)?;
         let (pen, _) = batch::pen(&canvas, f64::from(width), f64::from(height))?;
         pen.set_line_width(LINE);
-        let ink = Ink::read();
-        let look = |look: Look| {
-            let (radius, colour, filled, opacity) = look.small(&ink);
+        let colours = Colours::read();
+        let look = |look: Style| {
+            let (radius, colour, filled, opacity) = look.small(&colours);
             let [radius, opacity] = [radius, opacity].map(JsValue::from_f64);
             Array::of4(&radius, &JsValue::from_str(colour), &JsValue::from_bool(filled), &opacity)
         };
-        Some(Self { frame, pen, looks: Look::all().map(look).collect(), batch: Batch::default(), empty: false })
+        Some(Self { frame, pen, looks: Style::all().map(look).collect(), batch: Batch::default(), empty: false })
     }
 
     /// One more mark, at a share of the way between two points.
-    pub(super) fn add(&mut self, look: Look, [from, to]: [Point; 2], share: f64) {
+    pub(super) fn add(&mut self, look: Style, [from, to]: [Point; 2], share: f64) {
         let share = share.clamp(0.0, 1.0);
         let between = |from: f64, to: f64| (from + (to - from) * share) as f32;
         self.batch.add(look.number(), [between(from.x, to.x), between(from.y, to.y)]);

@@ -1,13 +1,13 @@
 //! A worker as a card: how it is, what it runs, who waits, and how much of it is used.
 //!
-//! The card is a function of a [`Face`], which keeps only what can be seen, in steps that can be told apart: most moments
+//! The card is a function of a [`WorkerModel`], which keeps only what can be seen, in steps that can be told apart: most moments
 //! of a run give the same face again, and then nothing is drawn.
 
 use super::parts::{cut_mark, inspect};
 use super::rove;
-use crate::state::{Command, Subject, about};
+use crate::state::{Command, Selected, about};
 use switchyard_picture::frame::Side;
-use switchyard_picture::layout::card::{Face, crate_class};
+use switchyard_picture::layout::card::{WorkerModel, crate_class};
 use switchyard_picture::numbers;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::status_text;
@@ -15,7 +15,7 @@ use yew::{Callback, Html, MouseEvent, Properties, classes, component, html};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub face: Face,
+    pub face: WorkerModel,
     pub lang: Lang,
     pub chosen: bool,
     pub stop: bool,
@@ -30,26 +30,26 @@ pub(super) struct Props {
 pub(super) fn WorkerCard(props: &Props) -> Html {
     let Props { face, lang, chosen, stop, differs, side, emit } = props;
     let (condition, condition_text) = face.condition();
-    let look = |subject| emit.reform(move |_: MouseEvent| Command::Look(subject));
-    let subject = Subject::Worker(face.id);
+    let look = |subject| emit.reform(move |_: MouseEvent| Command::Select(subject));
+    let subject = Selected::Worker(face.id);
     let hold = rove::hold(emit, subject);
     let mut label = lang.fill(
         Text::WorkerLabel,
         &[
             &face.name,
-            lang.say(condition_text),
+            lang.translate(condition_text),
             &face.running_count.to_string(),
             &face.waiting_count.to_string(),
             &face.busy.to_string(),
         ],
     );
     if *differs {
-        label = format!("{label}, {}", lang.say(Text::Differs));
+        label = format!("{label}, {}", lang.translate(Text::Differs));
     }
     let state = face.state(*lang);
     html! {
         <article class={classes!("card", condition, chosen.then_some("chosen"), differs.then_some("differs"))} data-testid="card" data-site={format!("worker-{}", face.id.0)}
-            data-about={about(Subject::Worker(face.id))}
+            data-about={about(Selected::Worker(face.id))}
             ~style={format!("--busy:{}%", face.busy)}>
             <button class="card-name" aria-label={label} aria-pressed={chosen.to_string()}
                 data-testid={format!("worker-{}", face.name)} data-health={condition} id={side.id(&format!("at-worker-{}", face.id.0))} data-member=""
@@ -60,7 +60,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             <div class={classes!("runs", (face.running_count > 1).then_some("many"))}>
                 { for face.running.iter().map(|chip| html! {
                     <div key={chip.id.0} class={format!("run c-{} age-{}", chip.class, chip.age)} data-testid="run" data-name={chip.name.clone()}
-                        data-about={about(Subject::Task(chip.id))} onclick={look(Subject::Task(chip.id))}>
+                        data-about={about(Selected::Task(chip.id))} onclick={look(Selected::Task(chip.id))}>
                         <div class="run-done" data-run={format!("{}:{}", face.id.0, chip.id.0)}></div>
                     </div>
                 }) }
@@ -68,11 +68,11 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             <div class="slots">
                 { for face.waiting.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} data-testid="slot" tabindex="-1"
-                        data-name={chip.name.clone()} data-about={about(Subject::Task(chip.id))} aria-label={chip.name.clone()} onclick={look(Subject::Task(chip.id))} />
+                        data-name={chip.name.clone()} data-about={about(Selected::Task(chip.id))} aria-label={chip.name.clone()} onclick={look(Selected::Task(chip.id))} />
                 }) }
                 { for face.blocked.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} data-testid="io" tabindex="-1"
-                        data-name={chip.name.clone()} data-about={about(Subject::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.say(Text::DoingIo))} onclick={look(Subject::Task(chip.id))} />
+                        data-name={chip.name.clone()} data-about={about(Selected::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.translate(Text::DoingIo))} onclick={look(Selected::Task(chip.id))} />
                 }) }
                 { for (face.waiting.len() + face.blocked.len()..face.slots).map(|_| html! { <span class="chip vacant" /> }) }
                 if face.waiting_count > face.waiting.len() {
@@ -84,13 +84,13 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             if let Some(count) = face.container_count {
                 <div class="crates">
                     { for face.containers.iter().map(|container| {
-                        let status = lang.say(status_text(container.status));
+                        let status = lang.translate(status_text(container.status));
                         let title = format!("{}: {status}", container.name);
-                        let look = look(Subject::Container(container.id));
+                        let look = look(Selected::Container(container.id));
                         if face.named {
                             return html! {
                                 <button key={container.id.0} class="pod" data-testid="crate" tabindex="-1" data-name={title.clone()}
-                                    data-about={about(Subject::Container(container.id))} aria-label={title} onclick={look}>
+                                    data-about={about(Selected::Container(container.id))} aria-label={title} onclick={look}>
                                     <span class={format!("crate c-{} {}", container.service, crate_class(container.status))}></span>
                                     { &container.name }
                                 </button>
@@ -98,7 +98,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
                         }
                         html! {
                             <button key={container.id.0} class={format!("crate c-{} {}", container.service, crate_class(container.status))}
-                                data-testid="crate" tabindex="-1" data-name={title.clone()} data-about={about(Subject::Container(container.id))} aria-label={title}
+                                data-testid="crate" tabindex="-1" data-name={title.clone()} data-about={about(Selected::Container(container.id))} aria-label={title}
                                 onclick={look} />
                         }
                     }) }
@@ -107,7 +107,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
                     }
                 </div>
             }
-            <div class="meters">{ meter(lang.say(Text::Cpu), face.used[0]) }{ meter(lang.say(Text::Memory), face.used[1]) }</div>
+            <div class="meters">{ meter(lang.translate(Text::Cpu), face.used[0]) }{ meter(lang.translate(Text::Memory), face.used[1]) }</div>
         </article>
     }
 }

@@ -12,11 +12,11 @@ use super::cluster::{Dump, Source};
 use super::command::Command;
 use super::direction::Direction;
 use super::jobs::JobsRequest;
-use super::offer::Keep;
+use super::offer::SaveCommand;
 use super::present::PresentRequest;
 use super::script::ScriptRequest;
-use super::selection::Subject;
-use super::ui::{Sheet, Ui};
+use super::selection::Selected;
+use super::ui::{Dialog, Ui};
 use node::{
     LIES, add_control, add_worker, allowed, crash_leader, full_speed, halves, impair, isolate, jointly, lie, on_node,
     on_replica, on_worker, slow,
@@ -25,7 +25,7 @@ use past::{compare, jump, redo, undo};
 use service::{roll_out, scale};
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
-use switchyard::predicate::Happening;
+use switchyard::predicate::EventCategory;
 use switchyard::scenario::{All, Input, ReadWay};
 use switchyard::script::Role;
 use switchyard_picture::frame::Frame;
@@ -35,15 +35,15 @@ use switchyard_picture::verbs::Action;
 use switchyard_picture::verbs::Verb;
 
 /// What an action's rule sees.
-pub struct Situation<'a> {
+pub struct ActionContext<'a> {
     /// The moment.
     pub frame: &'a Frame,
     /// What the inspector looks at.
-    pub subject: Subject,
+    pub subject: Selected,
     /// The language of reasons.
     pub lang: Lang,
     /// What jumps lead to.
-    pub aim: Happening,
+    pub aim: EventCategory,
     /// Whether this is a figure in another page.
     pub embedded: bool,
     /// Whether the run is presented.
@@ -52,7 +52,7 @@ pub struct Situation<'a> {
     pub picture: Option<bool>,
 }
 
-impl<'a> Situation<'a> {
+impl<'a> ActionContext<'a> {
     /// What the page shows.
     pub fn of(frame: &'a Frame, ui: &Ui) -> Self {
         Self {
@@ -76,7 +76,7 @@ impl<'a> Situation<'a> {
 }
 
 /// What a verb does now, or why it cannot.
-fn rule(s: &Situation, verb: Verb) -> Result<Command, String> {
+fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
     match verb {
         Verb::Start => to_start(s),
         Verb::StepBack => step_back(s),
@@ -87,13 +87,13 @@ fn rule(s: &Situation, verb: Verb) -> Result<Command, String> {
         Verb::JumpForward => jump_forward(s),
         Verb::JumpBefore => jump(s, Direction::Back),
         Verb::JumpAfter => jump(s, Direction::Forward),
-        Verb::Stops => Ok(Command::Lay(Sheet::Stops)),
+        Verb::Stops => Ok(Command::ToggleDialog(Dialog::Stops)),
         Verb::CueOn => presenting(s, PresentRequest::Cue(Direction::Forward)),
         Verb::CueBack => presenting(s, PresentRequest::Cue(Direction::Back)),
         Verb::Undo => undo(s),
         Verb::Redo => redo(s),
         Verb::Fork => Ok(Command::Fork),
-        Verb::BranchList => Ok(Command::Lay(Sheet::Branches)),
+        Verb::BranchList => Ok(Command::ToggleDialog(Dialog::Branches)),
         Verb::Compare => compare(s),
         Verb::Slower => slower(s),
         Verb::Faster => faster(s),
@@ -141,33 +141,35 @@ fn rule(s: &Situation, verb: Verb) -> Result<Command, String> {
         Verb::Heal => allowed(s, Input::Heal(All::All)),
         Verb::AddWorker => add_worker(s),
         Verb::Race => race(s),
-        Verb::Protocols => Ok(Command::Lay(Sheet::Protocols)),
+        Verb::Protocols => Ok(Command::ToggleDialog(Dialog::Protocols)),
         Verb::RaceTruth => race_truth(s),
         Verb::Jobs => jobs(s),
         Verb::Write => write(s),
         Verb::Cluster => cluster(s),
-        Verb::SwitchStage => s.picture.map_or_else(|| refuse(s, Text::NoPicture), |shown| Ok(Command::Picture(!shown))),
+        Verb::SwitchStage => {
+            s.picture.map_or_else(|| refuse(s, Text::NoPicture), |shown| Ok(Command::ShowPicture(!shown)))
+        }
         Verb::Present => present(s),
         Verb::Room => presenting(s, PresentRequest::Room),
         Verb::Blank => presenting(s, PresentRequest::Blank),
-        Verb::Edit => Ok(Command::Lay(Sheet::Editor)),
-        Verb::Open => Ok(Command::Browse),
-        Verb::Save => Ok(Command::Keep(Keep::Save)),
-        Verb::Saved => Ok(Command::Lay(Sheet::Saved)),
+        Verb::Edit => Ok(Command::ToggleDialog(Dialog::Editor)),
+        Verb::Open => Ok(Command::BrowseFiles),
+        Verb::Save => Ok(Command::Saved(SaveCommand::Save)),
+        Verb::Saved => Ok(Command::ToggleDialog(Dialog::Saved)),
         Verb::Share => Ok(Command::Share),
-        Verb::Export => Ok(Command::Lay(Sheet::Export)),
+        Verb::Export => Ok(Command::ToggleDialog(Dialog::Export)),
         Verb::Embed => quote(s),
         Verb::Make => make(s),
-        Verb::Find => Ok(Command::Find),
-        Verb::Language => Ok(Command::Translate),
-        Verb::Palette => Ok(Command::Lay(Sheet::Palette)),
-        Verb::Help => Ok(Command::Lay(Sheet::Help)),
+        Verb::Find => Ok(Command::FocusFilter),
+        Verb::Language => Ok(Command::SwitchLanguage),
+        Verb::Palette => Ok(Command::ToggleDialog(Dialog::Palette)),
+        Verb::Help => Ok(Command::ToggleDialog(Dialog::Help)),
         Verb::Back => Ok(Command::Back),
     }
 }
 
 /// The editor for the run's script, else for what its picture is about, else for a queue.
-fn write(s: &Situation) -> Result<Command, String> {
+fn write(s: &ActionContext) -> Result<Command, String> {
     if s.embedded || s.presents {
         return refuse(s, Text::ScriptNotHere);
     }
@@ -175,31 +177,31 @@ fn write(s: &Situation) -> Result<Command, String> {
     Ok(Command::Script(role.map_or(ScriptRequest::Sample(Role::Queue), ScriptRequest::Open)))
 }
 
-fn refuse(s: &Situation, text: Text) -> Result<Command, String> {
-    Err(s.lang.say(text).to_owned())
+fn refuse(s: &ActionContext, text: Text) -> Result<Command, String> {
+    Err(s.lang.translate(text).to_owned())
 }
 
-fn play(s: &Situation) -> Result<Command, String> {
+fn play(s: &ActionContext) -> Result<Command, String> {
     if s.frame.playing {
         return Ok(Command::Play(false));
     }
     if s.frame.at_end() { refuse(s, Text::NothingLeft) } else { Ok(Command::Play(true)) }
 }
 
-fn to_start(s: &Situation) -> Result<Command, String> {
+fn to_start(s: &ActionContext) -> Result<Command, String> {
     if s.frame.view.next == Seq(0) { refuse(s, Text::AtStart) } else { Ok(Command::Seek(Time::ZERO)) }
 }
 
-fn to_end(s: &Situation) -> Result<Command, String> {
+fn to_end(s: &ActionContext) -> Result<Command, String> {
     let end = s.frame.known_until;
     if s.frame.view.now >= end { refuse(s, Text::AtEnd) } else { Ok(Command::Seek(end)) }
 }
 
-fn step(s: &Situation) -> Result<Command, String> {
+fn step(s: &ActionContext) -> Result<Command, String> {
     if s.frame.at_end() { refuse(s, Text::NothingLeft) } else { Ok(Command::Step) }
 }
 
-fn step_back(s: &Situation) -> Result<Command, String> {
+fn step_back(s: &ActionContext) -> Result<Command, String> {
     if s.frame.view.next == Seq(0) { refuse(s, Text::AtStart) } else { Ok(Command::StepBack) }
 }
 
@@ -208,59 +210,59 @@ fn leap(frame: &Frame) -> u64 {
     (frame.reach.0 / 20).max(1)
 }
 
-fn jump_back(s: &Situation) -> Result<Command, String> {
+fn jump_back(s: &ActionContext) -> Result<Command, String> {
     let now = s.frame.view.now.0;
     if now == 0 { refuse(s, Text::AtStart) } else { Ok(Command::Seek(Time(now.saturating_sub(leap(s.frame))))) }
 }
 
-fn jump_forward(s: &Situation) -> Result<Command, String> {
+fn jump_forward(s: &ActionContext) -> Result<Command, String> {
     if s.frame.at_end() {
         return refuse(s, Text::NothingLeft);
     }
     Ok(Command::Seek(Time(s.frame.view.now.0 + leap(s.frame)).min(s.frame.view.until)))
 }
 
-fn slower(s: &Situation) -> Result<Command, String> {
-    s.frame.chosen_speed.slower().map(Command::Pace).map_or_else(|| refuse(s, Text::SlowestAlready), Ok)
+fn slower(s: &ActionContext) -> Result<Command, String> {
+    s.frame.chosen_speed.slower().map(Command::SetSpeed).map_or_else(|| refuse(s, Text::SlowestAlready), Ok)
 }
 
-fn faster(s: &Situation) -> Result<Command, String> {
-    s.frame.chosen_speed.faster().map(Command::Pace).map_or_else(|| refuse(s, Text::FastestAlready), Ok)
+fn faster(s: &ActionContext) -> Result<Command, String> {
+    s.frame.chosen_speed.faster().map(Command::SetSpeed).map_or_else(|| refuse(s, Text::FastestAlready), Ok)
 }
 
 /// Shows the table in which jobs are typed, where the page is not a figure.
-fn jobs(s: &Situation) -> Result<Command, String> {
+fn jobs(s: &ActionContext) -> Result<Command, String> {
     if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Jobs(JobsRequest::Open)) }
 }
 
 /// Shows the example, which says how to open a cluster of one's own.
-fn cluster(s: &Situation) -> Result<Command, String> {
+fn cluster(s: &ActionContext) -> Result<Command, String> {
     if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Cluster(Some(Dump::new(Source::Example)))) }
 }
 
 /// Makes an exercise of the run, where it is not in another page.
-fn make(s: &Situation) -> Result<Command, String> {
-    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Lay(Sheet::Maker)) }
+fn make(s: &ActionContext) -> Result<Command, String> {
+    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::Maker)) }
 }
 
 /// Writes what puts the run into another page, where it is not in one.
-fn quote(s: &Situation) -> Result<Command, String> {
-    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Lay(Sheet::Embed)) }
+fn quote(s: &ActionContext) -> Result<Command, String> {
+    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::ToggleDialog(Dialog::Embed)) }
 }
 
-fn present(s: &Situation) -> Result<Command, String> {
+fn present(s: &ActionContext) -> Result<Command, String> {
     match s.embedded {
         true => refuse(s, Text::QuotedAlready),
         false => Ok(Command::Present(if s.presents { PresentRequest::End } else { PresentRequest::Begin })),
     }
 }
 
-fn presenting(s: &Situation, request: PresentRequest) -> Result<Command, String> {
+fn presenting(s: &ActionContext, request: PresentRequest) -> Result<Command, String> {
     if s.presents { Ok(Command::Present(request)) } else { refuse(s, Text::PresentFirst) }
 }
 
 /// Opens the race where there is something to race with, and closes it.
-fn race(s: &Situation) -> Result<Command, String> {
+fn race(s: &ActionContext) -> Result<Command, String> {
     match s.frame.lanes.is_some() {
         true => Ok(Command::Race(false)),
         false if s.frame.view.metrics.resilience.is_some() => Ok(Command::Race(true)),
@@ -270,7 +272,7 @@ fn race(s: &Situation) -> Result<Command, String> {
 }
 
 /// Opens the race against the truth, where work is predicted at all.
-fn race_truth(s: &Situation) -> Result<Command, String> {
+fn race_truth(s: &ActionContext) -> Result<Command, String> {
     match race(s)? {
         Command::Race(true) if s.frame.view.predict_policy.key == "exact" => refuse(s, Text::NothingPredicted),
         Command::Race(true) => Ok(Command::RaceTruth),

@@ -6,15 +6,15 @@ use super::database;
 use super::direction::Direction;
 use super::jobs::JobsRequest;
 use super::layout::Layout;
-use super::offer::Keep;
+use super::offer::SaveCommand;
 use super::present::PresentRequest;
 use super::race::{LaneRequest, RaceTab, SweepRequest};
 use super::script::ScriptRequest;
-use super::selection::Subject;
-use super::ui::{Pane, Sheet};
+use super::selection::Selected;
+use super::ui::{Dialog, Pane};
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
-use switchyard::predicate::Happening;
+use switchyard::predicate::EventCategory;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::session::BranchId;
 use switchyard_picture::panel::Tab;
@@ -36,15 +36,15 @@ pub enum Command {
     /// Goes to a moment.
     Seek(Time),
     /// Goes to the moment of an event and looks at what it is about.
-    Visit(Seq),
+    ExplainEvent(Seq),
     /// The same for one of the causes of what is asked about: the question stays.
-    Walk(Seq),
+    VisitCause(Seq),
     /// Changes the speed.
-    Pace(Speed),
+    SetSpeed(Speed),
     /// Shows another branch.
-    Switch(BranchId),
+    SwitchBranch(BranchId),
     /// Changes the run.
-    Act(Input),
+    ApplyInput(Input),
     /// Undoes what was done last.
     Undo,
     /// Does again what was undone last.
@@ -52,73 +52,75 @@ pub enum Command {
     /// Opens a branch here.
     Fork,
     /// Calls a branch something.
-    Rename(BranchId, String),
+    RenameBranch(BranchId, String),
     /// Deletes a branch.
-    Delete(BranchId),
+    DeleteBranch(BranchId),
     /// Compares with another branch, or no longer.
     Compare(Option<BranchId>),
     /// Goes to the next of a kind of event, or to the one before.
-    Jump(Happening, Direction),
+    Jump(EventCategory, Direction),
     /// Chooses what the keys jump to.
-    Aim(Happening),
+    SetJumpTarget(EventCategory),
     /// Stops the run when a sentence becomes true.
     StopWhen(String),
-    /// Waits for the sentence at this place no longer.
-    Unstop(usize),
+    /// Waits for the sentence at this index no longer.
+    RemoveStop(usize),
     /// Looks at something.
-    Look(Subject),
+    Select(Selected),
     /// This thing on the stage has the focus: the tab key leads back to it.
-    Hold(Subject),
+    Focus(Selected),
     /// Shows the scenario's picture on the stage, or the whole cluster.
-    Picture(bool),
-    /// Turns the picture's knob to the value at this place.
-    Knob(usize),
+    ShowPicture(bool),
+    /// Turns the picture's knob to the value at this index.
+    SetKnob(usize),
     /// Shows a panel.
-    Show(Tab),
+    ShowPanel(Tab),
     /// Puts a panel beside the chosen one, or takes it away.
-    Pin(Option<Tab>),
+    PinPanel(Option<Tab>),
     /// Divides the page in another way.
-    Divide(Layout),
+    SetLayout(Layout),
     /// Shows a part of the page where there is room for one only.
-    Turn(Pane),
-    /// Lays something over the page, or takes it away.
-    Lay(Sheet),
+    ShowPane(Pane),
+    /// Opens a dialog, or closes it if it is open.
+    ToggleDialog(Dialog),
+    /// Closes whichever dialog is open.
+    CloseDialog,
     /// Begins a built-in scenario.
-    Builtin(usize),
+    OpenBuiltin(usize),
     /// Begins the default scenario with so many workers.
-    Scale(u16),
+    OpenScaled(u16),
     /// Begins the scenario that this text describes.
-    Apply(String),
+    OpenText(String),
     /// Begins what the bytes of a file describe.
-    Open(String, Vec<u8>),
+    OpenFile(String, Vec<u8>),
     /// Says which heading of a table is which column.
     Columns(columns::Request),
     /// A file could not be read.
-    Unread(String, String),
+    ReadFailed(String, String),
     /// Copies the link.
     Share,
     /// Goes back to what a figure or an exercise began with.
     Reset,
     /// Lets this link lead to the run on the playground.
-    Outside(Element),
+    LinkToPlayground(Element),
     /// The clipboard said whether it took the link.
-    Shared(bool),
+    LinkCopied(bool),
     /// The next language.
-    Translate,
+    SwitchLanguage,
     /// Another theme.
-    Dress(Theme),
+    SetTheme(Theme),
     /// Asks for a file to open.
-    Browse,
+    BrowseFiles,
     /// Takes the banner away.
-    Dismiss,
+    DismissBanner,
     /// Shows a note for a short while.
-    Tell(&'static str),
+    ShowNote(&'static str),
     /// Takes the note away.
-    Forget,
+    HideNote,
     /// A file is dragged over the page, or no longer.
-    Hover(bool),
+    DragFile(bool),
     /// Puts the cursor into the event filter.
-    Find,
+    FocusFilter,
     /// Closes what lies on top; at last, looks at the whole system.
     Back,
     /// Opens the race, or closes it.
@@ -126,7 +128,7 @@ pub enum Command {
     /// Opens the race of the predictor in force against the truth.
     RaceTruth,
     /// Shows a part of the race.
-    Watch(RaceTab),
+    ShowRaceTab(RaceTab),
     /// Changes the lanes.
     Lanes(LaneRequest),
     /// Changes, starts or ends the sweep.
@@ -142,5 +144,5 @@ pub enum Command {
     /// Shows a database of runs and sweeps, or begins one of its runs.
     Database(database::Request),
     /// Saves runs, and opens those that are kept.
-    Keep(Keep),
+    Saved(SaveCommand),
 }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 use std::rc::Rc;
-use switchyard_database::{Contents, Unread};
+use switchyard_database::{Contents, ReadFailure};
 use switchyard_picture::text::{Lang, Text};
 
 /// What SQLite adds to a database's name for its write-ahead log.
@@ -23,7 +23,7 @@ pub enum Request {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Refusal {
     /// What the reader says.
-    Unread(Unread),
+    Unread(ReadFailure),
     /// A write-ahead log came without its database.
     LogAlone,
 }
@@ -55,12 +55,12 @@ impl Refusal {
     /// In words, for the file of this name.
     pub fn told(self, lang: Lang, name: &str) -> String {
         match self {
-            Self::Unread(Unread::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),
-            Self::Unread(Unread::Foreign) => lang.say(Text::DatabaseForeign).to_owned(),
-            Self::Unread(Unread::Newer(version)) => {
+            Self::Unread(ReadFailure::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),
+            Self::Unread(ReadFailure::Foreign) => lang.translate(Text::DatabaseForeign).to_owned(),
+            Self::Unread(ReadFailure::Newer(version)) => {
                 lang.fill(Text::DatabaseNewer, &[&version.to_string(), &Contents::VERSION.to_string()])
             }
-            Self::Unread(Unread::Damaged) => lang.fill(Text::DatabaseDamaged, &[name]),
+            Self::Unread(ReadFailure::Damaged) => lang.fill(Text::DatabaseDamaged, &[name]),
             Self::LogAlone => lang.fill(Text::DatabaseLogAlone, &[name.strip_suffix(LOG).unwrap_or(name)]),
         }
     }

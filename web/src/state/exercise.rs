@@ -4,7 +4,7 @@ use crate::browser;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::exercise::{self, Assignment, Exercise, Foul, Grade};
+use switchyard::exercise::{self, Assignment, Exercise, Grade, RuleViolation};
 use switchyard::scenario::{Scenario, Step};
 use switchyard_picture::text::Lang;
 
@@ -18,7 +18,7 @@ pub struct Task {
     /// What was done when it was graded last.
     pub(crate) inputs: Vec<Step>,
     /// `None` as long as nothing was done.
-    pub(crate) outcome: Option<Result<Grade, Foul>>,
+    pub(crate) outcome: Option<Result<Grade, RuleViolation>>,
     /// There when the inputs solve it, which the run may not have shown yet.
     code: Option<String>,
     /// Whether the run has come to the moment at which it is solved.

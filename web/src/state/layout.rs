@@ -22,7 +22,7 @@ pub struct Layout {
     /// True while there is room for two panels side by side.
     pub wide: bool,
     /// True when panels and inspector are shown; else the stage has the page for itself.
-    pub closer: bool,
+    pub shows_details: bool,
     /// Whether time slows down by itself around elections.
     pub eased: bool,
     /// True when every scenario begins with the whole cluster, and not with its picture.
@@ -31,7 +31,15 @@ pub struct Layout {
 
 impl Default for Layout {
     fn default() -> Self {
-        Self { pinned: None, height: None, split: 500, wide: true, closer: false, eased: true, cluster_first: false }
+        Self {
+            pinned: None,
+            height: None,
+            split: 500,
+            wide: true,
+            shows_details: false,
+            eased: true,
+            cluster_first: false,
+        }
     }
 }
 
@@ -41,10 +49,10 @@ impl Layout {
         let number = |key: &str| browser::stored(key).and_then(|text| text.parse().ok());
         let pinned = browser::stored("pinned").and_then(|key| Tab::of_key(&key));
         let split = number("split").unwrap_or(500).clamp(SPLITS[0], SPLITS[1]);
-        let closer = browser::stored("closer").is_some_and(|word| word == "yes");
+        let shows_details = browser::stored("closer").is_some_and(|word| word == "yes");
         let eased = browser::stored("eased").is_none_or(|word| word == "yes");
         let cluster_first = browser::stored("cluster").is_some_and(|word| word == "yes");
-        Self { pinned, height: number("panels"), split, wide: browser::is_wide(), closer, eased, cluster_first }
+        Self { pinned, height: number("panels"), split, wide: browser::is_wide(), shows_details, eased, cluster_first }
     }
 
     /// Lets the browser remember it.
@@ -52,7 +60,7 @@ impl Layout {
         browser::store("pinned", self.pinned.map_or("", Tab::key));
         browser::store("panels", &self.height.map_or_else(String::new, |height| height.to_string()));
         browser::store("split", &self.split.to_string());
-        for (key, value) in [("closer", self.closer), ("eased", self.eased), ("cluster", self.cluster_first)] {
+        for (key, value) in [("closer", self.shows_details), ("eased", self.eased), ("cluster", self.cluster_first)] {
             browser::store(key, if value { "yes" } else { "no" });
         }
     }

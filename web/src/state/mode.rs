@@ -6,9 +6,9 @@
 use super::cluster::Dump;
 use super::jobs::Jobs;
 use super::race::Race;
-use super::script::Writing;
+use super::script::EditorState;
 use super::ui::Ui;
-use switchyard_picture::frame::{Beside, Frame};
+use switchyard_picture::frame::{ComparedBranch, Frame};
 
 /// What fills the page, with its state. An earlier variant covers a later one.
 #[derive(Clone, Copy)]
@@ -20,9 +20,9 @@ pub enum Mode<'a> {
     /// The same tasks under several policies.
     Race(&'a Race),
     /// Two branches side by side.
-    Compare(&'a Beside),
+    Compare(&'a ComparedBranch),
     /// The editor of a script beside the stage.
-    Script(&'a Writing),
+    Script(&'a EditorState),
     /// Protocols side by side.
     Protocols,
     /// The stage, with inspector and panels.

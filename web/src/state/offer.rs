@@ -6,11 +6,11 @@ use switchyard_picture::text::{Lang, Text};
 
 /// A request about kept runs.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Keep {
+pub enum SaveCommand {
     /// Saves the run as it is now.
     Save,
     /// It was saved under this name, or not, and why.
-    Saved(Result<String, store::Trouble>),
+    Saved(Result<String, store::StorageError>),
     /// Saves it as a file.
     File,
     /// Offers something.

@@ -63,13 +63,13 @@ pub struct Entry {
     /// How many branches it has.
     pub branches: usize,
     /// For the state of a tab, what there is to know of the tab; `None` for a saved run.
-    pub left: Option<Left>,
+    pub left: Option<ClosedTab>,
 }
 
 /// What is known of a tab whose state is kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Left {
+pub struct ClosedTab {
     /// What stood in its address bar.
     pub address: String,
     /// True when that was all there was to know.
@@ -78,7 +78,7 @@ pub struct Left {
     pub declined: bool,
 }
 
-impl Left {
+impl ClosedTab {
     /// True when a page that was opened at `address` shows all that the tab knew.
     pub fn is_all_at(&self, address: &str) -> bool {
         self.whole && !address.is_empty() && self.address == address
@@ -119,7 +119,7 @@ impl Entry {
     pub fn titled(&self, lang: Lang) -> String {
         let known = self.builtin.as_deref().and_then(|key| scenario_title(lang, key));
         match known.unwrap_or(&self.title) {
-            "" => lang.say(Text::OwnScenario).to_owned(),
+            "" => lang.translate(Text::OwnScenario).to_owned(),
             title => title.to_owned(),
         }
     }
@@ -134,7 +134,7 @@ impl Entry {
             parts.push(lang.fill(Text::SavedBranches, &[&self.branches.to_string()]));
         }
         parts.push(match self.deeds {
-            0 => lang.say(Text::BranchNothing).to_owned(),
+            0 => lang.translate(Text::BranchNothing).to_owned(),
             deeds => lang.count(deeds as u64, Text::SavedDeed, Text::SavedDeeds),
         });
         parts
@@ -180,7 +180,7 @@ pub enum Found {
 /// What a page that was opened at `address` finds among the kept runs, and the keys of states that are too old or too many.
 /// `alive` are the numbers of tabs that are still there.
 pub fn left_behind(entries: &[Entry], alive: &BTreeSet<String>, address: &str, now_ms: u64) -> (Found, Vec<String>) {
-    let mut gone: Vec<(&Entry, &Left)> = entries
+    let mut gone: Vec<(&Entry, &ClosedTab)> = entries
         .iter()
         .filter(|entry| !alive.contains(&entry.id))
         .filter_map(|entry| Some((entry, entry.left.as_ref()?)))
@@ -217,7 +217,7 @@ mod tests {
         Entry::of(&Link::to(library::builtin(0).unwrap()), id.to_owned(), name, kept_ms)
     }
 
-    fn left(id: &str, kept_ms: u64, left: Left) -> Entry {
+    fn left(id: &str, kept_ms: u64, left: ClosedTab) -> Entry {
         Entry { left: Some(left), ..entry(id, "", kept_ms) }
     }
 
@@ -251,7 +251,7 @@ mod tests {
 
     #[test]
     fn a_name_that_is_taken_gets_a_number() {
-        let taken = [entry("1", "Run", 0), entry("2", "Run 2", 0), left("3", 0, Left::default())];
+        let taken = [entry("1", "Run", 0), entry("2", "Run 2", 0), left("3", 0, ClosedTab::default())];
         assert_eq!(free_name(" Run ", &taken), "Run 3");
         assert_eq!(free_name("Run 2", &taken), "Run 3");
         assert_eq!(free_name("Other", &taken), "Other");
@@ -273,12 +273,12 @@ mod tests {
     #[test]
     fn the_newest_state_of_a_tab_that_is_gone_is_offered_once() {
         let now = 100 * LEFT_MS;
-        let declined = Left { declined: true, ..Left::default() };
+        let declined = ClosedTab { declined: true, ..ClosedTab::default() };
         let entries = [
             entry("saved", "Mine", now),
-            left("older", now - 2_000, Left::default()),
-            left("newer", now - 1_000, Left::default()),
-            left("alive", now, Left::default()),
+            left("older", now - 2_000, ClosedTab::default()),
+            left("newer", now - 1_000, ClosedTab::default()),
+            left("alive", now, ClosedTab::default()),
         ];
         let alive = BTreeSet::from(["alive".to_owned()]);
         let offered = |entries: &[Entry], address: &str| match left_behind(entries, &alive, address, now).0 {
@@ -288,14 +288,14 @@ mod tests {
         assert_eq!(offered(&entries, "").as_deref(), Some("newer"));
         assert_eq!(offered(&entries, "v2.1.a"), None, "a link leads where it leads");
         assert_eq!(offered(&[left("1", now, declined)], ""), None);
-        assert_eq!(offered(&[left("1", now - OFFERED_MS - 1, Left::default())], ""), None);
+        assert_eq!(offered(&[left("1", now - OFFERED_MS - 1, ClosedTab::default())], ""), None);
     }
 
     #[test]
     fn a_reload_after_a_crash_is_offered_what_the_address_did_not_know() {
-        let behind = Left { address: "v2.1.a".to_owned(), ..Left::default() };
-        let whole = Left { whole: true, ..behind.clone() };
-        let found = |left_state: Left| left_behind(&[left("1", 5, left_state)], &BTreeSet::new(), "v2.1.a", 6).0;
+        let behind = ClosedTab { address: "v2.1.a".to_owned(), ..ClosedTab::default() };
+        let whole = ClosedTab { whole: true, ..behind.clone() };
+        let found = |left_state: ClosedTab| left_behind(&[left("1", 5, left_state)], &BTreeSet::new(), "v2.1.a", 6).0;
         assert!(matches!(found(behind), Found::Offer(_)));
         assert_eq!(found(whole), Found::Same("1".to_owned()));
     }
@@ -303,11 +303,11 @@ mod tests {
     #[test]
     fn old_states_and_too_many_of_them_are_dropped() {
         let now = 100 * LEFT_MS;
-        let mut entries: Vec<_> = (0..7).map(|n| left(&n.to_string(), now - 1_000 * n, Left::default())).collect();
+        let mut entries: Vec<_> = (0..7).map(|n| left(&n.to_string(), now - 1_000 * n, ClosedTab::default())).collect();
         entries.push(entry("saved", "Mine", 0));
         let (_, old) = left_behind(&entries, &BTreeSet::new(), "", now);
         assert_eq!(old, ["5", "6"]);
-        let (_, old) = left_behind(&[left("1", now - LEFT_MS - 1, Left::default())], &BTreeSet::new(), "", now);
+        let (_, old) = left_behind(&[left("1", now - LEFT_MS - 1, ClosedTab::default())], &BTreeSet::new(), "", now);
         assert_eq!(old, ["1"]);
     }
 }

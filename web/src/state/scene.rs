@@ -24,8 +24,8 @@ pub struct Scene {
 
 impl Scene {
     /// The words of `text` in the page's language.
-    pub fn say(&self, text: Text) -> &'static str {
-        self.ui.lang.say(text)
+    pub fn translate(&self, text: Text) -> &'static str {
+        self.ui.lang.translate(text)
     }
 
     /// The words of `text` with values in their places.

@@ -12,7 +12,7 @@ use switchyard_picture::script::scripted_role;
 
 /// The editor, while it is open.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Writing {
+pub struct EditorState {
     /// What the script decides.
     pub role: Role,
     /// The text at the last pause in typing.
@@ -32,7 +32,7 @@ pub enum Status {
     Faulty(Fault),
 }
 
-impl Writing {
+impl EditorState {
     /// The editor of a run that has a script, or of an exercise that asks for one.
     pub fn of(scenario: &Scenario, task: Option<&Task>) -> Option<Self> {
         match task {

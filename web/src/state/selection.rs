@@ -14,7 +14,7 @@ use switchyard_picture::wording::container::service_of;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Selection {
     /// What the inspector looks at.
-    pub subject: Subject,
+    pub subject: Selected,
     /// The event that was picked.
     pub event: Option<Seq>,
 }
@@ -53,39 +53,39 @@ impl Selection {
 }
 
 /// The word for a subject, for a `data-about` attribute; the whole system has none.
-pub fn about(subject: Subject) -> Option<String> {
+pub fn about(subject: Selected) -> Option<String> {
     word(subject)
 }
 
-fn word(subject: Subject) -> Option<String> {
+fn word(subject: Selected) -> Option<String> {
     Some(match subject {
-        Subject::System => return None,
-        Subject::Gateway => "gateway".to_owned(),
-        Subject::Control => "ledger".to_owned(),
-        Subject::Replica(id) => format!("control-{}", id.0),
-        Subject::Worker(id) => format!("worker-{}", id.0),
-        Subject::Task(id) => format!("task-{}", id.0),
-        Subject::Service(id) => format!("service-{}", id.0),
-        Subject::Container(id) => format!("container-{}", id.0),
+        Selected::System => return None,
+        Selected::Gateway => "gateway".to_owned(),
+        Selected::Control => "ledger".to_owned(),
+        Selected::Replica(id) => format!("control-{}", id.0),
+        Selected::Worker(id) => format!("worker-{}", id.0),
+        Selected::Task(id) => format!("task-{}", id.0),
+        Selected::Service(id) => format!("service-{}", id.0),
+        Selected::Container(id) => format!("container-{}", id.0),
     })
 }
 
 /// The subject of a word.
-pub fn subject_of(word: &str) -> Option<Subject> {
+pub fn subject_of(word: &str) -> Option<Selected> {
     let Some((kind, number)) = word.split_once('-') else {
         return match word {
-            "gateway" => Some(Subject::Gateway),
-            "ledger" => Some(Subject::Control),
+            "gateway" => Some(Selected::Gateway),
+            "ledger" => Some(Selected::Control),
             _ => None,
         };
     };
     let number: u32 = number.parse().ok()?;
     Some(match kind {
-        "control" => Subject::Replica(ReplicaId(number as u8)),
-        "worker" => Subject::Worker(NodeId(number as u16)),
-        "task" => Subject::Task(TaskId(number)),
-        "service" => Subject::Service(ServiceId(number as u16)),
-        "container" => Subject::Container(ContainerId(number)),
+        "control" => Selected::Replica(ReplicaId(number as u8)),
+        "worker" => Selected::Worker(NodeId(number as u16)),
+        "task" => Selected::Task(TaskId(number)),
+        "service" => Selected::Service(ServiceId(number as u16)),
+        "container" => Selected::Container(ContainerId(number)),
         _ => return None,
     })
 }
@@ -94,15 +94,15 @@ pub fn subject_of(word: &str) -> Option<Subject> {
 pub fn about_event(event: &Event) -> String {
     let place = match event.site {
         Site::Client(_) => None,
-        Site::Gateway => Some(Subject::Gateway),
-        Site::Control(id) => Some(Subject::Replica(id)),
-        Site::Worker(id) => Some(Subject::Worker(id)),
+        Site::Gateway => Some(Selected::Gateway),
+        Site::Control(id) => Some(Selected::Replica(id)),
+        Site::Worker(id) => Some(Selected::Worker(id)),
     };
-    let node = timeline::node_of(event).map(Subject::Worker);
+    let node = timeline::node_of(event).map(Selected::Worker);
     let subjects = [
-        event.kind.task().map(Subject::Task),
-        event.kind.container().map(Subject::Container),
-        service_of(&event.kind).map(Subject::Service),
+        event.kind.task().map(Selected::Task),
+        event.kind.container().map(Selected::Container),
+        service_of(&event.kind).map(Selected::Service),
         node,
         place.filter(|place| Some(*place) != node),
     ];
@@ -114,17 +114,17 @@ pub fn about_event(event: &Event) -> String {
 /// Everything that an entry of a log is about, most telling first.
 pub fn about_entry(entry: &EntryView) -> String {
     let subjects = [
-        entry.task.map(Subject::Task),
-        entry.container.map(Subject::Container),
-        entry.service.map(Subject::Service),
-        entry.node.map(Subject::Worker),
+        entry.task.map(Selected::Task),
+        entry.container.map(Selected::Container),
+        entry.service.map(Selected::Service),
+        entry.node.map(Selected::Worker),
     ];
     subjects.into_iter().flatten().filter_map(word).collect::<Vec<_>>().join(" ")
 }
 
 /// What the inspector looks at.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Subject {
+pub enum Selected {
     /// The system as a whole.
     #[default]
     System,
@@ -151,15 +151,15 @@ mod tests {
 
     #[test]
     fn words_lead_back_to_their_subjects() {
-        for subject in [Subject::Gateway, Subject::Control, Subject::Worker(NodeId(12)), Subject::Task(TaskId(7))] {
+        for subject in [Selected::Gateway, Selected::Control, Selected::Worker(NodeId(12)), Selected::Task(TaskId(7))] {
             assert_eq!(about(subject).and_then(|word| subject_of(&word)), Some(subject));
         }
-        assert_eq!((subject_of("event-3"), subject_of("nothing"), about(Subject::System)), (None, None, None));
+        assert_eq!((subject_of("event-3"), subject_of("nothing"), about(Selected::System)), (None, None, None));
     }
 
     #[test]
     fn a_selection_touches_what_says_the_same_word_and_nothing_longer() {
-        let selection = Selection { subject: Subject::Task(TaskId(1)), event: Some(Seq(4)) };
+        let selection = Selection { subject: Selected::Task(TaskId(1)), event: Some(Seq(4)) };
         assert!(selection.touches("event-9 task-1"));
         assert!(selection.touches("event-4"));
         assert!(!selection.touches("task-12 worker-1 event-40"));

@@ -11,7 +11,7 @@ use switchyard::link::Link;
 use switchyard::session::{Departure, Session};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
-use switchyard_picture::share::{Followed, Shown, encode, read};
+use switchyard_picture::share::{OpenedLink, ViewRequest, encode, read};
 use switchyard_picture::text::{Lang, Text};
 
 /// The fragment that reproduces the run with its branches, its moment, its race and what is looked at.
@@ -61,7 +61,7 @@ impl Shared {
 pub fn departure_banner(lang: Lang, (departure, engine): &(Departure, String)) -> Banner {
     let equal = departure.equal.to_string();
     let until = departure.until.map_or_else(|| format!("#{equal}"), |until| until.to_string());
-    Banner::error(lang.say(Text::LinkOther).to_owned(), lang.fill(Text::LinkParts, &[&until, &equal, engine]))
+    Banner::error(lang.translate(Text::LinkOther).to_owned(), lang.fill(Text::LinkParts, &[&until, &equal, engine]))
 }
 
 /// The run that a fragment describes.
@@ -69,12 +69,12 @@ pub fn departure_banner(lang: Lang, (departure, engine): &(Departure, String)) -
 /// # Errors
 /// Why the link cannot be opened, in words.
 pub fn follow(fragment: &str) -> Result<Shared, String> {
-    let Followed { player, departed, shown } = read(fragment)?;
+    let OpenedLink { player, departed, shown } = read(fragment)?;
     Ok(Shared { shown: showing(shown, &player), player, departed })
 }
 
 /// The choices that a link or the address of a figure stands for; of everything else the defaults.
-pub fn showing(shown: Shown, player: &Player) -> Ui {
+pub fn showing(shown: ViewRequest, player: &Player) -> Ui {
     let session = player.session().borrow();
     let word = |key: &str| shown.words.get(key).map(String::as_str);
     let tab = word("tab").and_then(Tab::of_key);
@@ -99,7 +99,7 @@ pub fn showing(shown: Shown, player: &Player) -> Ui {
 mod tests {
     use super::*;
     use crate::state::jobs;
-    use crate::state::selection::Subject;
+    use crate::state::selection::Selected;
     use switchyard::clock::Time;
     use switchyard::ids::NodeId;
     use switchyard::link;
@@ -116,7 +116,7 @@ mod tests {
         let node = player.view().workers[0].name.clone();
         player.act(Input::Crash(node)).unwrap();
         player.seek(Time(9_500_000));
-        let ui = Ui { tab: Tab::Events, subject: Subject::Worker(NodeId(2)), event: Some(Seq(40)), ..Ui::default() };
+        let ui = Ui { tab: Tab::Events, subject: Selected::Worker(NodeId(2)), event: Some(Seq(40)), ..Ui::default() };
         let shared = follow(&fragment_of(&player, &ui)).unwrap();
         assert_eq!((shared.departed.is_none(), &shared.shown), (true, &ui));
         assert_eq!(shared.player.view(), player.view());
@@ -134,7 +134,7 @@ mod tests {
 
     #[test]
     fn a_figure_opens_on_the_panel_that_it_asks_for() {
-        let wanted = embed::Wanted::read(|key| (key == "views").then(|| "stage,lanes".to_owned())).unwrap();
+        let wanted = embed::EmbedOptions::read(|key| (key == "views").then(|| "stage,lanes".to_owned())).unwrap();
         let (player, shown) = wanted.open().unwrap();
         let ui = showing(shown, &player);
         assert_eq!((ui.tab, ui.embed), (Tab::Lanes, Some(wanted.embed)));

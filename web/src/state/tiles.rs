@@ -11,12 +11,12 @@ use yew::Callback;
 #[derive(Clone, Default)]
 pub struct Tiles {
     /// Of each stage.
-    laid: [Rc<RefCell<Laid>>; 2],
+    laid: [Rc<RefCell<TileLayout>>; 2],
     moved: Callback<()>,
 }
 
 #[derive(Default, PartialEq)]
-struct Laid {
+struct TileLayout {
     /// By worker; `None` where none stands.
     centres: Vec<Option<[f32; 2]>>,
     /// The size of what is in sight, and where it begins.
@@ -51,7 +51,7 @@ impl Tiles {
             }
             centres[id.index()] = Some(centre);
         }
-        let laid = Laid { centres, room, scroll };
+        let laid = TileLayout { centres, room, scroll };
         let known = &self.laid[usize::from(side == Side::There)];
         if *known.borrow() != laid {
             *known.borrow_mut() = laid;

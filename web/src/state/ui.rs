@@ -5,16 +5,16 @@ use super::columns::Mapping;
 use super::database::Opened;
 use super::exercise::Task;
 use super::jobs::Jobs;
-use super::knob::Turned;
+use super::knob::KnobState;
 use super::layout::Layout;
 use super::offer::Offer;
 use super::present::Present;
 use super::race::Race;
-use super::script::Writing;
-use super::selection::{Selection, Subject};
+use super::script::EditorState;
+use super::selection::{Selected, Selection};
 use std::rc::Rc;
 use switchyard::ids::Seq;
-use switchyard::predicate::{Happening, Mistake};
+use switchyard::predicate::{EventCategory, ParseError};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::text::Lang;
@@ -73,7 +73,7 @@ impl Banner {
 
 /// What lies over the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Sheet {
+pub enum Dialog {
     /// Nothing.
     #[default]
     None,
@@ -115,9 +115,9 @@ pub struct Ui {
     /// Light or dark.
     pub theme: Theme,
     /// What the inspector looks at.
-    pub subject: Subject,
+    pub subject: Selected,
     /// What had the focus on the stage last: of the ring, and of the workers.
-    pub held: [Option<Subject>; 2],
+    pub held: [Option<Selected>; 2],
     /// The event that was picked.
     pub event: Option<Seq>,
     /// The event whose causes are shown: the one that was picked first, while the reader walks along them.
@@ -127,7 +127,7 @@ pub struct Ui {
     /// What a phone shows.
     pub pane: Pane,
     /// What lies over the page.
-    pub sheet: Sheet,
+    pub dialog: Dialog,
     /// What went wrong last, until dismissed.
     pub banner: Option<Banner>,
     /// What is offered at the foot of the page.
@@ -141,7 +141,7 @@ pub struct Ui {
     /// Whether the stage shows the picture of this scenario or the whole cluster, where the reader has chosen.
     pub picture: Option<bool>,
     /// The picture's knob, when it was turned.
-    pub turned: Option<Turned>,
+    pub turned: Option<KnobState>,
     /// True while a file is dragged over the page.
     pub dropping: bool,
     /// How the page is divided.
@@ -159,15 +159,15 @@ pub struct Ui {
     /// The exercise that the run is for.
     pub task: Option<Rc<Task>>,
     /// The script editor, while it is open.
-    pub writing: Option<Writing>,
+    pub writing: Option<EditorState>,
     /// The room, while the run is presented.
     pub present: Option<Present>,
     /// The race that stands where the stage and the panels stood.
     pub race: Option<Race>,
     /// What jumps lead to.
-    pub aim: Happening,
+    pub aim: EventCategory,
     /// The sentence that was not understood, and why.
-    pub mistake: Option<(String, Mistake)>,
+    pub mistake: Option<(String, ParseError)>,
 }
 
 impl Ui {
@@ -178,14 +178,15 @@ impl Ui {
 
     /// Whether panels and inspector are shown: when they were asked for, and where what was shared needs them. The
     /// script editor takes their room.
-    pub fn closer(&self) -> bool {
-        let is_asked = self.layout.closer || self.task.is_some() || self.event.is_some() || self.pane == Pane::Panel;
+    pub fn shows_details(&self) -> bool {
+        let is_asked =
+            self.layout.shows_details || self.task.is_some() || self.event.is_some() || self.pane == Pane::Panel;
         is_asked && self.writing.is_none()
     }
 
     /// Whether the stage has the page for itself.
     pub fn calm(&self) -> bool {
-        self.embed.is_none() && !self.closer() && self.present.is_none()
+        self.embed.is_none() && !self.shows_details() && self.present.is_none()
     }
 
     /// True when protocols side by side stand in the place of the stage.
@@ -195,7 +196,7 @@ impl Ui {
 
     /// True when the stage can show a picture. Exercises and figures with `views=stage` are written for the whole cluster.
     pub fn has_picture(&self, frame: &Frame) -> bool {
-        frame.subject != switchyard::subject::Subject::Cluster
+        frame.subject != switchyard::subject::PictureKind::Cluster
             && (self.writing.is_some() || self.embed.map_or(self.task.is_none(), |embed| embed.subject))
     }
 
@@ -205,7 +206,7 @@ impl Ui {
     }
 
     /// The theme that is shown: the room's while the run is presented.
-    pub fn dress(&self) -> Theme {
+    pub fn shown_theme(&self) -> Theme {
         self.present.map_or(self.theme, Present::theme)
     }
 
@@ -221,8 +222,8 @@ impl Ui {
     }
 
     /// Remembers what has the focus on the stage, so that the tab key leads back to it.
-    pub fn hold(&mut self, subject: Subject) {
-        self.held[usize::from(matches!(subject, Subject::Worker(_)))] = Some(subject);
+    pub fn hold(&mut self, subject: Selected) {
+        self.held[usize::from(matches!(subject, Selected::Worker(_)))] = Some(subject);
     }
 
     /// No event is picked any more, and nothing is asked.

@@ -2,7 +2,7 @@
 
 /// Where an arrow, Home or End leads among things on a plane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum FocusMove {
     /// To the left, or back in time.
     Left,
     /// To the right, or on in time.
@@ -17,7 +17,7 @@ pub enum Way {
     Last,
 }
 
-impl Way {
+impl FocusMove {
     /// The way of a key; none for other keys.
     pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {

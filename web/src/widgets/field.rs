@@ -9,6 +9,6 @@ use yew::{Html, html};
 pub fn field_link(scene: &Scene, path: &str, testid: &'static str) -> Html {
     let folder = if scene.ui.lang == Lang::Zh { "zh" } else { "en" };
     let href = [&address::site(), "manual/", folder, "/fields.html#at=", path].concat();
-    let name = if path.is_empty() { scene.say(Text::AllFields) } else { path };
-    html! { <a class="field-link" {href} target="_blank" data-testid={testid}>{ scene.say(Text::InManual) }{ name }</a> }
+    let name = if path.is_empty() { scene.translate(Text::AllFields) } else { path };
+    html! { <a class="field-link" {href} target="_blank" data-testid={testid}>{ scene.translate(Text::InManual) }{ name }</a> }
 }

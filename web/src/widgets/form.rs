@@ -22,7 +22,7 @@ pub(crate) fn chooser(
     });
     html! {
         <label>
-            <span>{ scene.say(label) }</span>
+            <span>{ scene.translate(label) }</span>
             <select data-testid={id} {onchange}>
                 { for options.iter().map(|(value, name)| html! {
                     <option value={value.clone()} selected={value == current}>{ name }</option>
@@ -35,6 +35,6 @@ pub(crate) fn chooser(
 pub(crate) fn tick(scene: &Scene, label: Text, id: impl Into<AttrValue>, checked: bool, set: Callback<bool>) -> Html {
     let onchange = when(&set, |event: Event| event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked()));
     html! {
-        <label class="tick"><input type="checkbox" data-testid={id.into()} {checked} {onchange} />{ scene.say(label) }</label>
+        <label class="tick"><input type="checkbox" data-testid={id.into()} {checked} {onchange} />{ scene.translate(label) }</label>
     }
 }

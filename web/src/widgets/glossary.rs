@@ -10,7 +10,7 @@ pub const TERM: &str = "term";
 
 /// The word of a label, with its meaning if it has one.
 pub fn term(scene: &Scene, label: Text) -> Html {
-    let word = scene.say(label);
+    let word = scene.translate(label);
     match meaning(scene.ui.lang, label) {
         Some(meaning) => {
             html! { <span class="term" role="note" tabindex="0" data-meaning={meaning} aria-description={meaning}>{ word }</span> }

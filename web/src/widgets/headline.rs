@@ -1,7 +1,7 @@
 //! The parts of a headline: the summary of a scenario, and a line with one button.
 
 use super::knob::knob;
-use crate::state::action::Situation;
+use crate::state::action::ActionContext;
 use crate::state::{Command, Scene};
 use switchyard_picture::text::{Lang, Text, scenario_headline, scenario_summary};
 use switchyard_picture::{library, verbs};
@@ -30,8 +30,8 @@ pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Htm
 
 /// Where nothing can be crashed, policies can be compared.
 pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
-    let rule = Situation::of(&scene.frame, &scene.ui).command(verbs::action("race")?).ok()?;
-    Some((scene.say(Text::LeadRace).to_owned(), Some(rule)))
+    let rule = ActionContext::of(&scene.frame, &scene.ui).command(verbs::action("race")?).ok()?;
+    Some((scene.translate(Text::LeadRace).to_owned(), Some(rule)))
 }
 
 /// The headline of a built-in scenario; what another says of itself, in a sentence.
@@ -43,7 +43,7 @@ pub fn summary(scene: &Scene) -> String {
     match () {
         () if !text.is_empty() => first_sentence(scene.ui.lang, &text).to_owned(),
         () if !title.is_empty() => title,
-        () => scene.say(Text::LeadOwn).to_owned(),
+        () => scene.translate(Text::LeadOwn).to_owned(),
     }
 }
 

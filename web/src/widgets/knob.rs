@@ -22,10 +22,10 @@ fn Slider(scene: &Scene) -> Html {
     let place = turned.map_or(knob.chosen, |turned| turned.choice);
     let value = knob.choices.get(place).map_or_else(String::new, |choice| choice.label.clone());
     let oninput = when(&scene.emit, |event: InputEvent| {
-        event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok().map(Command::Knob)
+        event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok().map(Command::SetKnob)
     });
     html! {
-        <label class="knob" title={scene.say(Text::KnobReruns)}>
+        <label class="knob" title={scene.translate(Text::KnobReruns)}>
             <span>{ &knob.label }</span>
             <b data-testid="knob-value" aria-hidden="true">{ &value }</b>
             <input type="range" min="0" max={(knob.choices.len() - 1).to_string()} value={place.to_string()} data-testid="knob"

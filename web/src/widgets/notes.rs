@@ -2,7 +2,7 @@
 
 use crate::state::{Mode, Scene};
 use switchyard::scenario::Note;
-use switchyard_picture::text::{Lang, Text, Told as _};
+use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::{Html, html};
 
 /// The bar. A race has the notes in its lanes, and the reader of a figure cannot act on them.
@@ -20,9 +20,9 @@ pub fn bar(scene: &Scene) -> Html {
 fn folded(scene: &Scene) -> Html {
     let paths: Vec<_> = scene.frame.notes.iter().map(|note| note.path.as_str()).collect();
     html! {
-        <aside class="notes-bar" aria-label={scene.say(Text::NoEffect)}>
+        <aside class="notes-bar" aria-label={scene.translate(Text::NoEffect)}>
             <details>
-                <summary data-testid="notes-bar"><b>{ scene.say(Text::NoEffect) }</b><code>{ paths.join(", ") }</code></summary>
+                <summary data-testid="notes-bar"><b>{ scene.translate(Text::NoEffect) }</b><code>{ paths.join(", ") }</code></summary>
                 { list(scene.ui.lang, &scene.frame.notes, "notes") }
             </details>
         </aside>
@@ -31,7 +31,8 @@ fn folded(scene: &Scene) -> Html {
 
 /// Each setting with the reason; nothing without notes.
 pub fn list(lang: Lang, notes: &[Note], testid: &str) -> Html {
-    let item = |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ lang.told(&note.reason) }</li> };
+    let item =
+        |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ lang.translate_error(&note.reason) }</li> };
     html! {
         if !notes.is_empty() {
             // It may scroll, so keys must reach it.

@@ -16,14 +16,14 @@ pub fn plot(scene: &Scene, chart: &Chart) -> Html {
     let here = (now.0 as f64 / chart.reach.0.max(1) as f64 * steps).ceil() as usize;
     let value = |values: &[Option<f64>]| values.iter().take(here.max(1)).rev().find_map(|value| *value);
     let last = lines.iter().filter_map(|line| value(line)).fold(0.0, f64::max);
-    let label = scene.fill(Text::ChartLabel, &[scene.say(chart.title), &(chart.told)(last), &(chart.told)(most)]);
+    let label = scene.fill(Text::ChartLabel, &[scene.translate(chart.title), &(chart.told)(last), &(chart.told)(most)]);
     let known = Window { from: Time::ZERO, to: chart.reach }.percent(now);
     html! {
         <figure class="chart" data-testid="chart">
             <figcaption>
-                { scene.say(chart.title) }
+                { scene.translate(chart.title) }
                 { for chart.lines.iter().filter_map(|line| Some((line.class, line.name?))).map(|(class, name)| html! {
-                    <span class={format!("key {class}")}>{ scene.say(name) }</span>
+                    <span class={format!("key {class}")}>{ scene.translate(name) }</span>
                 }) }
             </figcaption>
             <div class="plot">

@@ -11,8 +11,8 @@ use yew::{Html, html};
 /// The button that opens the editor for a role. Figures and exercises have none.
 pub fn entry(scene: &Scene, role: Role, id: &str) -> Html {
     let is_written = scene.frame.session().scenario().policies.script(role).is_some();
-    let label = scene.say(if is_written { Text::ScriptEdit } else { Text::ScriptWrite });
-    let name = format!("{label}: {}", scene.say(words(role)[0]));
+    let label = scene.translate(if is_written { Text::ScriptEdit } else { Text::ScriptWrite });
+    let name = format!("{label}: {}", scene.translate(words(role)[0]));
     let is_open = scene.ui.writing.as_ref().is_some_and(|writing| writing.role == role);
     html! {
         if scene.ui.embed.is_none() && scene.ui.task.is_none() && !is_open {
@@ -37,7 +37,7 @@ fn notice(scene: &Scene, role: Role) -> Html {
         <div class="broken-rule" role="alert" data-testid="halt">
             <p>{ halt_sentence(scene.ui.lang, &scene.frame.session()) }</p>
             if scene.ui.embed.is_none() && scene.ui.present.is_none() {
-                <button class="link" onclick={scene.on(Command::Script(ScriptRequest::Open(role)))}>{ scene.say(Text::ScriptEdit) }</button>
+                <button class="link" onclick={scene.on(Command::Script(ScriptRequest::Open(role)))}>{ scene.translate(Text::ScriptEdit) }</button>
             }
         </div>
     }

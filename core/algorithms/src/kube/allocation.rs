@@ -5,7 +5,7 @@
 //! does not have and over those beyond CPU, memory and ephemeral storage that the pod does not ask for. Fit counts
 //! defaults for containers that say nothing of CPU or memory, balanced allocation does not.
 
-use super::cluster::{Cluster, NodeId, Room, Share, Template};
+use super::cluster::{Cluster, NodeCapacity, NodeId, Share, Template};
 use super::demand::{CPU, EPHEMERAL_STORAGE, MEMORY, ResourceId};
 use super::{Invalid, SCORE_MAX};
 
@@ -103,7 +103,7 @@ impl Parts {
 
     /// Calls `each` with each resource and its share of the node.
     #[inline]
-    fn each(&self, cluster: &Cluster, node: NodeId, room: &Room, mut each: impl FnMut(&Part, &Share)) {
+    fn each(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, mut each: impl FnMut(&Part, &Share)) {
         match &self.main {
             Some([cpu, memory]) => {
                 each(cpu, &room.cpu);
@@ -141,7 +141,7 @@ impl<'a> Allocated<'a> {
 
     /// From 0 to 100; 0 when no resource counts.
     #[inline]
-    pub(super) fn score(&self, cluster: &Cluster, node: NodeId, room: &Room) -> i64 {
+    pub(super) fn score(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity) -> i64 {
         match self.strategy {
             Strategy::LeastAllocated => self.mean(cluster, node, room, |allocatable, taken| {
                 if taken > allocatable { 0 } else { percent(allocatable - taken, allocatable) }
@@ -153,7 +153,7 @@ impl<'a> Allocated<'a> {
 
     /// Integer division twice: for each resource, and over the weights.
     #[inline]
-    fn mean(&self, cluster: &Cluster, node: NodeId, room: &Room, score: impl Fn(i64, i64) -> i64) -> i64 {
+    fn mean(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, score: impl Fn(i64, i64) -> i64) -> i64 {
         let (mut sum, mut weights) = (0, 0);
         self.parts.each(cluster, node, room, |part, share| {
             if share.allocatable != 0 {
@@ -171,7 +171,7 @@ impl<'a> Allocated<'a> {
     }
 
     /// Resources whose score is 0 are left out, and halves are rounded up.
-    fn ratio(&self, cluster: &Cluster, node: NodeId, room: &Room, shape: &BrokenLinear) -> i64 {
+    fn ratio(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, shape: &BrokenLinear) -> i64 {
         let (mut sum, mut weights) = (0, 0);
         self.parts.each(cluster, node, room, |part, share| {
             if share.allocatable != 0 {
@@ -220,7 +220,7 @@ impl Balanced {
 
     /// 100 less the standard deviation, in percent, of how much of each resource would be taken.
     #[inline]
-    pub(super) fn score(&self, cluster: &Cluster, node: NodeId, room: &Room) -> i64 {
+    pub(super) fn score(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity) -> i64 {
         let (mut count, mut first, mut last) = (0_u32, 0.0, 0.0);
         self.parts.each(cluster, node, room, |part, share| {
             if let Some(fraction) = fraction(part, share) {
@@ -237,7 +237,7 @@ impl Balanced {
     }
 
     /// Of a population of more than two.
-    fn deviation(&self, cluster: &Cluster, node: NodeId, room: &Room, count: f64) -> f64 {
+    fn deviation(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, count: f64) -> f64 {
         let (mut sum, mut squares) = (0.0, 0.0);
         self.parts.each(cluster, node, room, |part, share| sum += fraction(part, share).unwrap_or(0.0));
         let mean = sum / count;
@@ -258,14 +258,14 @@ fn fraction(part: &Part, share: &Share) -> Option<f64> {
 /// Both scores where they are what they mostly are, in few instructions: the emptier, the better, by CPU and memory with
 /// the same weight.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Even {
+pub(super) struct FastScores {
     real: [i64; 2],
     nonzero: [i64; 2],
     /// Of fit and of balanced allocation.
     weights: [i64; 2],
 }
 
-impl Even {
+impl FastScores {
     /// `None` when something is otherwise.
     pub(super) fn new(allocated: (i64, &Allocated), balanced: (i64, &Balanced)) -> Option<Self> {
         let (by_fit, by_balance) = (allocated.1.parts.main.as_ref()?, balanced.1.parts.main.as_ref()?);
@@ -277,7 +277,7 @@ impl Even {
 
     /// Their weighted sum; `None` when the node lacks one of the two resources.
     #[inline]
-    pub(super) fn score(&self, room: &Room) -> Option<i64> {
+    pub(super) fn score(&self, room: &NodeCapacity) -> Option<i64> {
         if room.cpu.allocatable == 0 || room.memory.allocatable == 0 {
             return None;
         }

@@ -1,7 +1,7 @@
 //! A scheduling attempt for one pod: the feasible nodes, and each plugin's scores for them.
 
 use super::allocation::{Allocated, Balanced};
-use super::cluster::{Bound, Cluster, Mark, NodeId, Room, Template, TemplateId};
+use super::cluster::{Bound, Cluster, Mark, NodeCapacity, NodeId, Template, TemplateId};
 use super::funnel::{PluginScore, Reason, Rejection};
 use super::image::Locality;
 use super::interpod::{self, PodFilter};
@@ -31,7 +31,7 @@ impl<'a> Attempt<'a> {
     }
 
     #[inline]
-    fn admits_row(&self, node: NodeId, mark: Mark, room: &Room) -> bool {
+    fn admits_row(&self, node: NodeId, mark: Mark, room: &NodeCapacity) -> bool {
         let share = |resource| self.cluster.share(resource, node);
         is_open_row(self.cluster, self.template, node, mark)
             && fit::fits(&self.template.demand, room, share)
@@ -46,13 +46,13 @@ impl<'a> Attempt<'a> {
     }
 
     /// True when only room and marks of nodes can keep the pod away.
-    pub(super) fn asks_for_room_alone(&self) -> bool {
+    pub(super) fn needs_only_capacity(&self) -> bool {
         self.spread.is_none() && self.pods.is_none() && !self.template.selective
     }
 
     /// Looks at nodes from `start` on until enough may take the pod, and calls `each` with those; how many were looked at.
     #[inline]
-    pub(super) fn left(&self, profile: &Profile, start: usize, mut each: impl FnMut(NodeId, &Room)) -> usize {
+    pub(super) fn left(&self, profile: &Profile, start: usize, mut each: impl FnMut(NodeId, &NodeCapacity)) -> usize {
         let (all, there) = (self.cluster.len(), self.cluster.there());
         let enough = Some(profile.sampling.enough(there)).filter(|enough| *enough < there).unwrap_or(usize::MAX);
         let (mut left, mut looked_at) = (0, 0);
@@ -78,7 +78,7 @@ impl<'a> Attempt<'a> {
         let mut reject = |filter, reason: Option<Reason>| {
             rejections.extend(reason.map(|reason| Rejection::new(filter, reason)));
         };
-        let is_closed = known.unschedulable && self.template.minds_unschedulable;
+        let is_closed = known.unschedulable && self.template.avoids_unschedulable;
         reject(Filter::NodeUnschedulable, is_closed.then_some(Reason::Unschedulable));
         let other = pod.node_name.as_ref().filter(|name| **name != known.name);
         reject(Filter::NodeName, other.map(|name| Reason::OtherNode { wanted: name.clone() }));
@@ -114,7 +114,7 @@ fn is_open_row(cluster: &Cluster, template: &Template, node: NodeId, mark: Mark)
     match mark {
         Mark::Gone => false,
         Mark::Plain if !template.selective => true,
-        Mark::Unschedulable if template.minds_unschedulable => false,
+        Mark::Unschedulable if template.avoids_unschedulable => false,
         Mark::Plain | Mark::Tainted | Mark::Unschedulable => cluster.known(node).suits(&template.pod),
     }
 }
@@ -142,7 +142,7 @@ impl Scorer<'_> {
     /// what they give to all, which is returned. `column` is room to work in.
     pub(super) fn relate(&self, nodes: &[NodeId], totals: &mut [i64], column: &mut Vec<i64>) -> i64 {
         let mut same = 0;
-        for (plugin, weight) in self.profile.weights.iter().filter(|(plugin, _)| !plugin.looks_at_the_node_alone()) {
+        for (plugin, weight) in self.profile.weights.iter().filter(|(plugin, _)| !plugin.is_node_local()) {
             column.clear();
             match self.raw(*plugin, nodes, column) {
                 Raw::Skipped => {}
@@ -237,10 +237,10 @@ impl Scorer<'_> {
 fn normalize(plugin: Plugin, scores: &mut [i64]) {
     match plugin {
         Plugin::TaintToleration => {
-            share_of_most(scores);
+            share_of_max(scores);
             scores.iter_mut().for_each(|score| *score = SCORE_MAX - *score);
         }
-        Plugin::NodeAffinity => share_of_most(scores),
+        Plugin::NodeAffinity => share_of_max(scores),
         Plugin::PodTopologySpread => spread::normalize(scores),
         Plugin::InterPodAffinity => interpod::normalize(scores),
         Plugin::NodeResourcesFit | Plugin::NodeResourcesBalancedAllocation | Plugin::ImageLocality => {}
@@ -255,7 +255,7 @@ pub(super) fn normalized(plugin: Plugin, raw: i64, most: i64) -> i64 {
 }
 
 /// 100 for the most; 0 for all when the most is 0.
-fn share_of_most(scores: &mut [i64]) {
+fn share_of_max(scores: &mut [i64]) {
     let most = scores.iter().max().copied().unwrap_or(0);
     if most > 0 {
         scores.iter_mut().for_each(|score| *score = SCORE_MAX * *score / most);

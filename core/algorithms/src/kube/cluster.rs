@@ -7,7 +7,7 @@
 mod rows;
 mod label_index;
 
-pub(super) use rows::{Mark, Room, Share};
+pub(super) use rows::{Mark, NodeCapacity, Share};
 
 use super::demand::{CPU, Demand, MEMORY, RESOURCES, ResourceId};
 use super::label::Labels;
@@ -64,7 +64,7 @@ pub(super) struct Template {
     pub(super) images: Vec<String>,
     /// True when labels or the name of a node decide whether it can go there.
     pub(super) selective: bool,
-    pub(super) minds_unschedulable: bool,
+    pub(super) avoids_unschedulable: bool,
 }
 
 /// Nodes, templates and bound pods.
@@ -74,7 +74,7 @@ pub struct Cluster {
     resources: Vec<String>,
     nodes: Vec<Option<Arc<Node>>>,
     marks: Vec<Mark>,
-    rooms: Vec<Room>,
+    capacities: Vec<NodeCapacity>,
     /// For each resource beyond CPU and memory, its share of each node.
     others: Vec<Vec<Share>>,
     on: Vec<Vec<PodId>>,
@@ -101,7 +101,7 @@ impl Default for Cluster {
             resources: RESOURCES.map(str::to_owned).to_vec(),
             nodes: Vec::new(),
             marks: Vec::new(),
-            rooms: Vec::new(),
+            capacities: Vec::new(),
             others: vec![Vec::new()],
             on: Vec::new(),
             by_name: BTreeMap::new(),
@@ -182,7 +182,7 @@ impl Cluster {
         self.nodes.push(None);
         self.marks.push(Mark::Gone);
         let none = Share::default();
-        self.rooms.push(Room { cpu: none, memory: none, pods: 0, pods_max: 0 });
+        self.capacities.push(NodeCapacity { cpu: none, memory: none, pods: 0, pods_max: 0 });
         self.others.iter_mut().for_each(|column| column.push(none));
         self.on.push(Vec::new());
         self.describe(id, Some(node));
@@ -231,7 +231,7 @@ impl Cluster {
             let allocatable = amounts.get(&self.resources[id]).copied().unwrap_or(0);
             self.share_mut(id, place).allocatable = allocatable;
         }
-        self.rooms[place].pods_max = node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
+        self.capacities[place].pods_max = node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
         self.marks[place] = Mark::Gone;
         if let Some(mut node) = node {
             node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
@@ -267,11 +267,11 @@ impl Cluster {
         for key in spread_keys.chain(pod.terms().into_iter().map(|it| &it.topology_key)) {
             self.topologies.entry(key.clone()).or_default();
         }
-        let minds_unschedulable = taint::minds_unschedulable(&pod);
+        let avoids_unschedulable = taint::avoids_unschedulable(&pod);
         let pod = Arc::new(pod);
         self.by_template.insert(pod.clone(), id);
         self.bound.push(BTreeSet::new());
-        self.templates.push(Arc::new(Template { pod, demand, images, selective, minds_unschedulable }));
+        self.templates.push(Arc::new(Template { pod, demand, images, selective, avoids_unschedulable }));
         Ok(id)
     }
 
@@ -326,7 +326,7 @@ impl Cluster {
 
     /// Whether the sums stay below what a number can say.
     fn counts(&self, node: NodeId, demand: &Demand) -> bool {
-        let room = &self.rooms[node.index()];
+        let room = &self.capacities[node.index()];
         let pairs = [(room.cpu, CPU), (room.memory, MEMORY)];
         let main = pairs.iter().all(|(share, id)| share.nonzero.checked_add(demand.nonzero[*id]).is_some());
         let more = |(id, amount): &(ResourceId, i64)| self.share(*id, node).requested.checked_add(*amount).is_some();
@@ -334,7 +334,7 @@ impl Cluster {
     }
 
     fn take(&mut self, node: NodeId, demand: &Demand, sign: i64) {
-        let room = &mut self.rooms[node.index()];
+        let room = &mut self.capacities[node.index()];
         for (share, id) in [(&mut room.cpu, CPU), (&mut room.memory, MEMORY)] {
             share.requested += sign * demand.real[id];
             share.nonzero += sign * demand.nonzero[id];

@@ -3,9 +3,9 @@
 //! Each pod changes the room of one node and the count of one domain for each topology. So the filters and the node-local
 //! scores are computed once and then updated, where a series of decisions would compute them for every pod.
 
-use super::alone::Alone;
 use super::attempt::{Attempt, Scorer, is_open};
 use super::cluster::{NodeId, TemplateId};
+use super::node_local::NodeLocalPlugins;
 use super::scheduler::Scheduler;
 
 impl Scheduler {
@@ -16,10 +16,10 @@ impl Scheduler {
         // The filters borrow a cluster while this one changes.
         let before = self.cluster().clone();
         let (template, mut attempt) = (before.template(id), Attempt::new(&before, id));
-        let alone = Alone::new(&before, template, self.profile());
+        let alone = NodeLocalPlugins::new(&before, template, self.profile());
         let open = before.nodes().map(|(node, _)| node).filter(|node| is_open(&before, template, *node));
         let mut with_room: Vec<(NodeId, i32)> =
-            open.filter_map(|node| Some((node, alone.score_with_room(node)?))).collect();
+            open.filter_map(|node| Some((node, alone.score_if_fits(node)?))).collect();
         let (mut nodes, mut totals, mut column) = (Vec::new(), Vec::new(), Vec::new());
         for _ in 0..most {
             nodes.clear();
@@ -37,7 +37,7 @@ impl Scheduler {
             let Ok(pod) = self.bind(id, best, 0) else { return };
             attempt.update(self.cluster().pod(pod).expect("it was just bound"), 1);
             let place = with_room.partition_point(|(node, _)| *node < best);
-            match Alone::new(self.cluster(), template, self.profile()).score_with_room(best) {
+            match NodeLocalPlugins::new(self.cluster(), template, self.profile()).score_if_fits(best) {
                 Some(score) => with_room[place].1 = score,
                 None => drop(with_room.remove(place)),
             }

@@ -25,7 +25,7 @@ pub(super) enum Change {
 
 /// A decision, and when it fell.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Remembered {
+pub(super) struct PastDecision {
     /// How many changes there had been.
     changes: u64,
     pub(super) template: TemplateId,
@@ -42,7 +42,7 @@ pub(super) struct History {
     /// How many changes there have been in all.
     count: u64,
     changes: VecDeque<Change>,
-    decisions: VecDeque<Remembered>,
+    decisions: VecDeque<PastDecision>,
 }
 
 impl History {
@@ -60,7 +60,7 @@ impl History {
     }
 
     pub(super) fn decided(&mut self, template: TemplateId, decision: Decision, start: usize) {
-        let remembered = Remembered { changes: self.count, template, decision, start };
+        let remembered = PastDecision { changes: self.count, template, decision, start };
         push(&mut self.decisions, remembered, self.most);
     }
 
@@ -71,7 +71,7 @@ impl History {
     }
 
     /// The decision before the last `ago` ones, and the cluster as it was then.
-    pub(super) fn recall(&self, now: &Cluster, ago: usize) -> Option<(Remembered, Cluster)> {
+    pub(super) fn recall(&self, now: &Cluster, ago: usize) -> Option<(PastDecision, Cluster)> {
         let remembered = *self.decisions.iter().rev().take(self.len()).nth(ago)?;
         let mut cluster = now.clone();
         let since = (self.count - remembered.changes) as usize;

@@ -9,9 +9,9 @@
 //! numbers make a class with a tournament of its own; what the two plugins give the class follows from which classes
 //! still have a node left.
 
-use super::alone::Alone;
 use super::attempt::{Scorer, is_open, normalized};
 use super::cluster::{Cluster, NodeId, TemplateId};
+use super::node_local::NodeLocalPlugins;
 use super::profile::{Plugin, Profile, Sampling};
 use super::scheduler::Decision;
 use super::tournament::Tournament;
@@ -34,7 +34,7 @@ struct Class {
 
 /// The nodes of one template.
 #[derive(Clone, Debug)]
-struct Standings {
+struct TemplateNodes {
     template: TemplateId,
     used: u64,
     classes: Vec<Class>,
@@ -47,7 +47,7 @@ struct Standings {
 /// The nodes of the templates that were used last.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Index {
-    of: Vec<Standings>,
+    of: Vec<TemplateNodes>,
     uses: u64,
 }
 
@@ -84,7 +84,7 @@ impl Index {
                 let oldest = (0..self.of.len()).min_by_key(|place| self.of[*place].used);
                 self.of.swap_remove(oldest.expect("there are some"));
             }
-            self.of.push(Standings::new(&scorer, template));
+            self.of.push(TemplateNodes::new(&scorer, template));
             self.of.len() - 1
         });
         let standings = &mut self.of[place];
@@ -94,9 +94,9 @@ impl Index {
     }
 }
 
-impl Standings {
+impl TemplateNodes {
     fn new(scorer: &Scorer, template: TemplateId) -> Self {
-        let alone = Alone::new(scorer.cluster, scorer.template, scorer.profile);
+        let alone = NodeLocalPlugins::new(scorer.cluster, scorer.template, scorer.profile);
         let cluster = scorer.cluster;
         let mut members: Vec<(i64, i64, Vec<NodeId>)> = Vec::new();
         let mut places = vec![None; cluster.len()];
@@ -111,7 +111,7 @@ impl Standings {
             members[class].2.push(id);
         }
         let class = |(affinity, taints, nodes): (i64, i64, Vec<NodeId>)| {
-            let tournament = Tournament::new(nodes.iter().map(|node| alone.score_with_room(*node)));
+            let tournament = Tournament::new(nodes.iter().map(|node| alone.score_if_fits(*node)));
             Class { affinity, taints, nodes, tournament }
         };
         let classes = members.into_iter().map(class).collect();
@@ -122,10 +122,10 @@ impl Standings {
         if self.changed.is_empty() {
             return;
         }
-        let alone = Alone::new(scorer.cluster, scorer.template, scorer.profile);
+        let alone = NodeLocalPlugins::new(scorer.cluster, scorer.template, scorer.profile);
         for node in self.changed.drain(..) {
             if let Some((class, place)) = self.places[node.index()] {
-                self.classes[class as usize].tournament.set(place as usize, alone.score_with_room(node));
+                self.classes[class as usize].tournament.set(place as usize, alone.score_if_fits(node));
             }
         }
     }

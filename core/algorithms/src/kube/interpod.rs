@@ -67,11 +67,11 @@ impl PodTerm {
 
 /// Numbers by domain, for each topology that occurs.
 #[derive(Clone, Debug)]
-struct Tallies<'a> {
+struct DomainCounts<'a> {
     of: Vec<(&'a Domains, Vec<i64>)>,
 }
 
-impl<'a> Tallies<'a> {
+impl<'a> DomainCounts<'a> {
     fn new() -> Self {
         Self { of: Vec::new() }
     }
@@ -101,7 +101,7 @@ impl<'a> Tallies<'a> {
 
 /// What pods of one template and the newcomer require of each other.
 #[derive(Clone, Debug, Default)]
-struct Between<'a> {
+struct PairAffinity<'a> {
     /// They meet all terms of affinity of the newcomer.
     meets: bool,
     /// The topologies by which the newcomer refuses them, once for each term.
@@ -116,12 +116,12 @@ pub(super) struct PodFilter<'a> {
     cluster: &'a Cluster,
     pod: &'a PodTemplate,
     /// For each template of which anything is required, ascending.
-    between: Rc<[(TemplateId, Between<'a>)]>,
-    met: Tallies<'a>,
+    between: Rc<[(TemplateId, PairAffinity<'a>)]>,
+    met: DomainCounts<'a>,
     /// How often a pod anywhere met the terms of affinity.
     met_anywhere: i64,
-    refused: Tallies<'a>,
-    refusing: Tallies<'a>,
+    refused: DomainCounts<'a>,
+    refusing: DomainCounts<'a>,
 }
 
 impl<'a> PodFilter<'a> {
@@ -129,7 +129,7 @@ impl<'a> PodFilter<'a> {
     pub(super) fn new(cluster: &'a Cluster, template: &'a Template) -> Option<Self> {
         let pod = &*template.pod;
         let asks = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
-        let of = |other| Some((other, Between::new(cluster, pod, cluster.pod_template(other))?));
+        let of = |other| Some((other, PairAffinity::new(cluster, pod, cluster.pod_template(other))?));
         let between: Vec<_> = cluster.related(pod).into_iter().filter_map(of).collect();
         let mut there: Vec<_> = between.iter().filter_map(|(id, _)| Some((cluster.first_pod_of(*id)?, *id))).collect();
         if !asks && there.is_empty() {
@@ -137,7 +137,7 @@ impl<'a> PodFilter<'a> {
         }
         // Of several topologies by which others refuse the pod, a fault names that of the pod with the lowest id.
         order::sort_by_key(&mut there, |(first, _)| (0, first.0));
-        let (met, refused, refusing) = (Tallies::new(), Tallies::new(), Tallies::new());
+        let (met, refused, refusing) = (DomainCounts::new(), DomainCounts::new(), DomainCounts::new());
         let mut filter = Self { cluster, pod, between: between.into(), met, met_anywhere: 0, refused, refusing };
         for (_, other) in there {
             cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
@@ -204,7 +204,7 @@ impl<'a> PodFilter<'a> {
     }
 }
 
-impl<'a> Between<'a> {
+impl<'a> PairAffinity<'a> {
     /// `None` when they require nothing.
     fn new(cluster: &Cluster, pod: &'a PodTemplate, other: &'a PodTemplate) -> Option<Self> {
         let refused_by = pod.anti_affinity.iter().filter(|term| term.covers(cluster, pod, other));
@@ -231,7 +231,7 @@ pub(super) fn raw_scores(
     scores: &mut Vec<i64>,
 ) -> bool {
     let pod = &*template.pod;
-    let mut tallies = Tallies::new();
+    let mut tallies = DomainCounts::new();
     let mut any = false;
     for other in cluster.related(pod) {
         for (key, weight) in preferences(cluster, profile, pod, cluster.pod_template(other)) {
@@ -272,7 +272,8 @@ pub(super) fn concerns(cluster: &Cluster, template: &Template, profile: &Profile
     let concerned = |id: TemplateId| {
         let other = cluster.pod_template(id);
         cluster.first_pod_of(id).is_some()
-            && (Between::new(cluster, pod, other).is_some() || !preferences(cluster, profile, pod, other).is_empty())
+            && (PairAffinity::new(cluster, pod, other).is_some()
+                || !preferences(cluster, profile, pod, other).is_empty())
     };
     pod.has_terms() || cluster.related(pod).into_iter().any(concerned)
 }

@@ -8,7 +8,7 @@
 //! 6. the first. All nodes are tried; upstream tries a tenth of them, 100 at least, from a random one on.
 
 use super::attempt::Attempt;
-use super::cluster::{Bound, Cluster, NodeId, PodId, Room, Share, TemplateId};
+use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, PodId, Share, TemplateId};
 use super::demand::{CPU, MEMORY, ResourceId};
 use super::fit;
 use super::funnel::{self, Status};
@@ -151,7 +151,7 @@ struct Trial<'a> {
     attempt: Attempt<'a>,
     template: TemplateId,
     node: NodeId,
-    room: Room,
+    room: NodeCapacity,
     /// Of the other resources that the pod asks for.
     shares: Vec<(ResourceId, Share)>,
 }

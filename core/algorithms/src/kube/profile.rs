@@ -75,7 +75,7 @@ impl Plugin {
     ];
 
     /// True when a node's number depends neither on other nodes nor on their pods.
-    pub(super) fn looks_at_the_node_alone(self) -> bool {
+    pub(super) fn is_node_local(self) -> bool {
         matches!(self, Self::NodeResourcesFit | Self::NodeResourcesBalancedAllocation | Self::ImageLocality)
     }
 }

@@ -1,7 +1,6 @@
 //! The scheduler: a cluster, and decisions about it.
 
 use super::Invalid;
-use super::alone::Alone;
 use super::attempt::{Attempt, Scorer};
 use super::cluster::{Bound, Cluster, NodeId, PodId, TemplateId};
 use super::funnel::{Funnel, NodeVerdict, Outcome, PluginScore, Rejection};
@@ -10,6 +9,7 @@ use super::index::Index;
 use super::label::Labels;
 use super::leaders::Leaders;
 use super::node::Node;
+use super::node_local::NodeLocalPlugins;
 use super::pod::PodTemplate;
 use super::profile::{Plugin, Profile, Sampling, Search, Tie};
 use switchyard_base::rng::Rng;
@@ -114,7 +114,7 @@ impl Scheduler {
         let Scratch { nodes, totals, column, leaders } = &mut self.scratch;
         let (cluster, profile) = (&self.cluster, &self.profile);
         let known = cluster.template(template);
-        let (attempt, alone) = (Attempt::new(cluster, template), Alone::new(cluster, known, profile));
+        let (attempt, alone) = (Attempt::new(cluster, template), NodeLocalPlugins::new(cluster, known, profile));
         let scorer = Scorer { cluster, template: known, profile };
         nodes.clear();
         totals.clear();

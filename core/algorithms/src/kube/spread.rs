@@ -180,7 +180,7 @@ fn is_complete(spreads: &[Spread], node: NodeId) -> bool {
 
 /// What the filter knows of one constraint.
 #[derive(Clone, Debug)]
-struct Hard<'a> {
+struct HardConstraint<'a> {
     spread: Spread<'a>,
     /// Of each domain, how many pods match; `None` when no node that counts is in it.
     counts: Vec<Option<i64>>,
@@ -189,7 +189,7 @@ struct Hard<'a> {
     least: i64,
 }
 
-impl Hard<'_> {
+impl HardConstraint<'_> {
     #[inline]
     fn admits(&self, node: NodeId) -> bool {
         let skew = |domain: usize| self.counts[domain].unwrap_or(0) + self.own - self.least;
@@ -207,7 +207,7 @@ impl Hard<'_> {
 #[derive(Clone, Debug)]
 pub(super) struct SpreadFilter<'a> {
     template: &'a Template,
-    constraints: Vec<Hard<'a>>,
+    constraints: Vec<HardConstraint<'a>>,
 }
 
 impl<'a> SpreadFilter<'a> {
@@ -223,7 +223,7 @@ impl<'a> SpreadFilter<'a> {
             let mut eligible = cluster.nodes().map(|(id, _)| id).filter(|id| is_eligible(*id));
             let counts = spread.tally(cluster, &mut eligible, &is_eligible);
             let own = i64::from(spread.constraint.matches(pod, pod));
-            let mut hard = Hard { spread: spread.clone(), counts, own, least: 0 };
+            let mut hard = HardConstraint { spread: spread.clone(), counts, own, least: 0 };
             hard.find_least();
             hard
         };

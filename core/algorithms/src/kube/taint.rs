@@ -88,7 +88,7 @@ impl Toleration {
 }
 
 /// True when the pod keeps away from nodes that are marked unschedulable.
-pub(super) fn minds_unschedulable(pod: &PodTemplate) -> bool {
+pub(super) fn avoids_unschedulable(pod: &PodTemplate) -> bool {
     !tolerated(&pod.tolerations, &Taint { key: UNSCHEDULABLE.into(), value: String::new(), effect: Effect::NoSchedule })
 }
 
@@ -147,8 +147,8 @@ mod tests {
     #[test]
     fn an_unschedulable_node_takes_only_pods_that_tolerate_it() {
         let mut pod = PodTemplate::default();
-        assert!(minds_unschedulable(&pod));
+        assert!(avoids_unschedulable(&pod));
         pod.tolerations.push(Toleration { operator: TolerationOperator::Exists, ..Toleration::default() });
-        assert!(!minds_unschedulable(&pod));
+        assert!(!avoids_unschedulable(&pod));
     }
 }

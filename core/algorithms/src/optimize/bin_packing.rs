@@ -16,7 +16,7 @@ pub use bounds::{area_bound, martello_toth_bound};
 
 /// Items by kind, largest first. None is of no size, and each fits a bin.
 #[derive(Clone, Debug)]
-struct Kinds {
+struct ItemKinds {
     capacity: i64,
     size: Vec<i64>,
     count: Vec<u32>,
@@ -27,7 +27,7 @@ struct Kinds {
 /// How many of each kind are in one bin.
 type Pattern = Vec<u32>;
 
-impl Kinds {
+impl ItemKinds {
     /// The kinds of the items that have a size.
     fn new(capacity: u64, items: &[u64]) -> Self {
         let unit = items.iter().fold(0, |unit, &item| greatest_common_divisor(unit, item.into())).max(1) as u64;
@@ -115,7 +115,7 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
     let mut best = packings.into_iter().min_by_key(|packing| bins(packing)).expect("there are rules");
     let mut bound = martello_toth_bound(capacity, items);
     if bound < bins(&best) {
-        let kinds = Kinds::new(capacity, items);
+        let kinds = ItemKinds::new(capacity, items);
         let (patterns, raised) = fewest(&kinds, bins(&best), bound, &mut meter);
         bound = raised;
         if let Some(patterns) = patterns {
@@ -132,7 +132,7 @@ pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut Meter)
     if martello_toth_bound(capacity, items) > bins {
         return Some(None);
     }
-    let kinds = Kinds::new(capacity, items);
+    let kinds = ItemKinds::new(capacity, items);
     let patterns = kinds.first_fit_decreasing();
     if patterns.len() <= bins {
         return Some(Some(kinds.places(&patterns, items)));
@@ -144,7 +144,7 @@ pub(super) fn fits(capacity: u64, items: &[u64], bins: usize, meter: &mut Meter)
 }
 
 /// A packing into less than `known` bins, if one was found, and the bound that no packing beats.
-fn fewest(kinds: &Kinds, known: usize, bound: usize, meter: &mut Meter) -> (Option<Vec<Pattern>>, usize) {
+fn fewest(kinds: &ItemKinds, known: usize, bound: usize, meter: &mut Meter) -> (Option<Vec<Pattern>>, usize) {
     let (mut better, mut bound) = columns::round(kinds, known, bound, meter);
     // From below: the first number of bins that is not refuted is the optimum.
     while bound < better.as_ref().map_or(known, Vec::len) {

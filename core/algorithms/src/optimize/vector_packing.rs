@@ -150,7 +150,7 @@ impl Completion {
             return false;
         }
         let largest = left.trailing_zeros() as usize;
-        let mut filling = Filling { search: self, left: left & !(1 << largest), spare, ways: Vec::new() };
+        let mut filling = OpenBin { search: self, left: left & !(1 << largest), spare, ways: Vec::new() };
         let room = filling.without(&self.capacity, largest);
         filling.go_on(1 << largest, largest + 1, room, meter);
         let mut ways = filling.ways;
@@ -179,7 +179,7 @@ impl Completion {
 }
 
 /// One bin that is being filled.
-struct Filling<'a> {
+struct OpenBin<'a> {
     search: &'a Completion,
     /// What may come in besides the item that opened it.
     left: Set,
@@ -188,7 +188,7 @@ struct Filling<'a> {
     ways: Vec<(u128, Set)>,
 }
 
-impl Filling<'_> {
+impl OpenBin<'_> {
     /// Adds items from this one on.
     fn go_on(&mut self, held: Set, from: usize, room: Vec<u64>, meter: &mut Meter) {
         if self.ways.len() > WAYS_MAX || !meter.spend(20) {
@@ -206,8 +206,8 @@ impl Filling<'_> {
         };
         // Even with all that fits alone, too much would be wasted.
         let all = |resource: usize| fitting.clone().map(|item| self.search.items[item][resource]).sum::<u64>();
-        let mut rooms = room.iter().zip(self.spare).enumerate();
-        if rooms.any(|(resource, (room, spare))| room.saturating_sub(all(resource)) > *spare) {
+        let mut capacities = room.iter().zip(self.spare).enumerate();
+        if capacities.any(|(resource, (room, spare))| room.saturating_sub(all(resource)) > *spare) {
             return;
         }
         let with_next = self.without(&room, next);

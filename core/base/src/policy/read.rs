@@ -28,8 +28,8 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         if key == script::KEY && F::SCRIPTED.is_some() {
             return Err(E::custom("a script needs its source: {script: {source: ...}}"));
         }
-        let spelt = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
-        Policy::new(key).or_else(spelt).ok_or_else(|| {
+        let number_or_text = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
+        Policy::new(key).or_else(number_or_text).ok_or_else(|| {
             let known: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
             let (meant, key) = (meant::<F>(key, &known), short(key));
             if known.is_empty() {

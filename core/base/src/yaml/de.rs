@@ -39,7 +39,7 @@ impl Reader<'_, '_> {
     }
 
     /// A number that is asked for, in whatever spelling: `4`, `4.0`, `"4"`.
-    fn spelt<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
+    fn number_or_text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let value = match &self.0.value {
             Value::Text(text) => yaml::number_in(text),
             Value::Real(value) if value.fract() == 0.0 && value.abs() < 1e15 => Some(Value::Real(*value)),
@@ -92,7 +92,7 @@ impl Reader<'_, '_> {
 macro_rules! numbers {
     ($($method:ident)*) => {
         $(fn $method<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
-            self.spelt(visitor)
+            self.number_or_text(visitor)
         })*
     };
 }

@@ -87,17 +87,17 @@ impl Admission {
     }
 
     /// Gives a node the ports and volumes that pods have asked for.
-    pub fn equip(&self, node: &mut Node) {
+    pub fn add_ports_and_volumes(&self, node: &mut Node) {
         let ports = self.resources.iter().filter(|name| name.starts_with(PORT));
         node.allocatable.extend(ports.map(|port| (port.clone(), PORT_SHARES)));
-        self.storage.equip(node);
+        self.storage.add_ports_and_volumes(node);
     }
 
-    pub fn equip_all(&self, scheduler: &mut Scheduler) {
+    pub fn add_all_ports_and_volumes(&self, scheduler: &mut Scheduler) {
         let ids: Vec<NodeId> = scheduler.cluster().nodes().map(|(id, _)| id).collect();
         for id in ids {
             let mut node = node::get(scheduler.cluster(), id).clone();
-            self.equip(&mut node);
+            self.add_ports_and_volumes(&mut node);
             if node != *node::get(scheduler.cluster(), id) {
                 scheduler.update_node(id, node).expect("its name is the same, and the amounts are small");
             }

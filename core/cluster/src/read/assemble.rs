@@ -24,7 +24,7 @@ const NODES_MAX: usize = 20_000;
 
 /// How far a pod without a node has come.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Unbound {
+enum PendingStage {
     /// It is a manifest, which admission has yet to see.
     Unsubmitted,
     Waiting,
@@ -43,7 +43,7 @@ struct Assembly {
     /// The workloads that the files have as objects, until they join their pods.
     owners: BTreeMap<Key, Owner>,
     /// The pods without nodes.
-    unbound: Vec<(Pod, Unbound)>,
+    unbound: Vec<(Pod, PendingStage)>,
     /// Pods on nodes that are not in the files.
     strays: usize,
     scoped_quotas: usize,
@@ -151,9 +151,9 @@ impl Assembly {
             None if pod.phase == Phase::Terminating => {}
             None => {
                 let state = match condition(node, "PodScheduled") {
-                    Some(scheduled) if !holds(scheduled) => Unbound::Rejected,
-                    _ if is_unsubmitted => Unbound::Unsubmitted,
-                    _ => Unbound::Waiting,
+                    Some(scheduled) if !holds(scheduled) => PendingStage::Rejected,
+                    _ if is_unsubmitted => PendingStage::Unsubmitted,
+                    _ => PendingStage::Waiting,
                 };
                 self.unbound.push((Pod { phase: Phase::Pending, ..pod }, state));
             }
@@ -226,15 +226,15 @@ impl Assembly {
     fn finish(self) -> Result<Snapshot, ReadError> {
         let (mut snapshot, mut rejected, mut unsubmitted) = (self.snapshot, Vec::new(), Vec::new());
         for (pod, state) in self.unbound {
-            rejected.extend((state == Unbound::Rejected).then_some(snapshot.pods.len()));
-            unsubmitted.extend((state == Unbound::Unsubmitted).then_some(snapshot.pods.len()));
+            rejected.extend((state == PendingStage::Rejected).then_some(snapshot.pods.len()));
+            unsubmitted.extend((state == PendingStage::Unsubmitted).then_some(snapshot.pods.len()));
             snapshot.pods.push(pod);
         }
         for family in &self.families {
             let workload = family.workload(&mut snapshot)?;
             snapshot.workloads.push(workload);
         }
-        snapshot.admission.equip_all(&mut snapshot.scheduler);
+        snapshot.admission.add_all_ports_and_volumes(&mut snapshot.scheduler);
         status::select_budgets(&mut snapshot);
         status::count_budgets(&mut snapshot);
         status::count_quotas(&mut snapshot, &unsubmitted);

@@ -4,7 +4,7 @@
 
 use super::pod::Spec;
 use super::rules::count;
-use super::storage::{Claim, Storage, Wanted};
+use super::storage::{Claim, MountedClaim, Storage};
 use crate::budget::Count;
 use crate::pod::{OWN_LABELS, REVISION, Update};
 use switchyard_base::yaml::{Node, ReadError};
@@ -124,7 +124,7 @@ impl Owner {
     fn with_claims(&self, mut spec: Spec, ordinal: Option<u32>) -> Spec {
         for (ordinal, (stem, claim)) in ordinal.into_iter().cycle().zip(&self.claims) {
             let template = Some(claim.clone());
-            spec.claims.push(Wanted { name: format!("{stem}{ordinal}"), template, is_ephemeral: false });
+            spec.claims.push(MountedClaim { name: format!("{stem}{ordinal}"), template, is_ephemeral: false });
         }
         spec
     }

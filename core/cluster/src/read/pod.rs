@@ -1,7 +1,7 @@
 //! What answers need of a pod beyond its [`PodSpec`]: claims, gates, times, and the fields of a pod's status.
 
 use super::shape::{DO_NOT_DISRUPT, SAFE_TO_EVICT};
-use super::storage::Wanted;
+use super::storage::MountedClaim;
 use crate::pod::{Controller, Phase};
 use switchyard_algorithms::kube::NodeAffinity;
 use switchyard_base::yaml::{Node, ReadError};
@@ -23,7 +23,7 @@ pub struct Spec {
     /// The kind of its owner; `Pod` without one.
     pub owner: String,
     pub pod: PodSpec,
-    pub claims: Vec<Wanted>,
+    pub claims: Vec<MountedClaim>,
     pub gate: Option<String>,
     /// The fields and kinds that matter for it and are not looked at.
     pub unchecked: Vec<String>,
@@ -55,7 +55,7 @@ impl Spec {
         need(node, "spec", |spec| {
             let has_devices = !list(spec, &["resourceClaims"]).is_empty();
             Ok(Self {
-                claims: objects(spec, "volumes", |it| Wanted::of(&name, it))?.into_iter().flatten().collect(),
+                claims: objects(spec, "volumes", |it| MountedClaim::of(&name, it))?.into_iter().flatten().collect(),
                 gate: list(spec, &["schedulingGates"]).iter().find_map(|it| word(it, &["name"])).map(str::to_owned),
                 unchecked: has_devices.then(|| "resourceClaims".to_owned()).into_iter().collect(),
                 was_bound: object.kind == "Pod" && pod.node_name.is_some(),
@@ -72,7 +72,8 @@ impl Spec {
 
     /// Whether a pod has all that a template states, its claims included.
     pub fn covers(&self, template: &Self) -> bool {
-        let is_mounted = |claim: &Wanted| claim.is_ephemeral || self.claims.iter().any(|own| own.name == claim.name);
+        let is_mounted =
+            |claim: &MountedClaim| claim.is_ephemeral || self.claims.iter().any(|own| own.name == claim.name);
         self.pod.covers(&template.pod) && template.claims.iter().all(is_mounted)
     }
 

@@ -49,7 +49,7 @@ pub fn count_budgets(snapshot: &mut Snapshot) {
             }
         }
     }
-    budgets.iter_mut().for_each(Budget::heed_status);
+    budgets.iter_mut().for_each(Budget::apply_status);
 }
 
 /// `unsubmitted` are the ascending indices of the pods that quotas have yet to admit.

@@ -5,7 +5,7 @@
 
 mod objects;
 
-pub use objects::{Claim, Wanted};
+pub use objects::{Claim, MountedClaim};
 
 use super::draft::Draft;
 use crate::detail::Detail;
@@ -21,7 +21,7 @@ use switchyard_import::kubernetes::admission::Stage;
 use switchyard_import::kubernetes::object::Object;
 
 /// Where a claim can get its volume: terms of which a node has to meet one, each with the number of volumes there.
-type Supply = Vec<(Vec<NodeTerm>, i64)>;
+type VolumeSource = Vec<(Vec<NodeTerm>, i64)>;
 
 #[derive(Clone, Debug, Default)]
 pub struct Storage {
@@ -30,7 +30,7 @@ pub struct Storage {
     volumes: BTreeMap<String, Volume>,
     classes: Vec<Class>,
     /// The supplies that are resources, each named by its place.
-    supplies: Vec<Supply>,
+    supplies: Vec<VolumeSource>,
     /// True when a claim is ReadWriteOncePod: then all nodes are one domain of the topology [`VOLUME`].
     has_exclusive: bool,
     /// Claims that pods name, whose volumes are not in the files.
@@ -61,7 +61,7 @@ impl Storage {
     }
 
     /// Ties a pod to the nodes on which a claim has or gets a volume, or says why the claim holds the pod back.
-    pub fn mount(&mut self, cluster: &Cluster, pod: &mut Draft, wanted: &Wanted) -> Option<Sentence> {
+    pub fn mount(&mut self, cluster: &Cluster, pod: &mut Draft, wanted: &MountedClaim) -> Option<Sentence> {
         let (name, key) = (&wanted.name, format!("{}/{}", pod.template.namespace, wanted.name));
         let unbound = || Phrase::ClaimUnbound.with(&[name]);
         let existing = self.claims.get(&key).filter(|_| !wanted.is_ephemeral || pod.stage == Stage::Existing);
@@ -107,7 +107,7 @@ impl Storage {
     }
 
     /// A claim without a volume takes a free one that suits it, or has one provisioned.
-    fn bind(&mut self, cluster: &Cluster, pod: &mut Draft, wanted: &Wanted, claim: &Claim) -> Option<Sentence> {
+    fn bind(&mut self, cluster: &Cluster, pod: &mut Draft, wanted: &MountedClaim, claim: &Claim) -> Option<Sentence> {
         let (name, class_name) = (&wanted.name, self.class_of(claim).to_owned());
         let class = self.classes.iter().rfind(|class| class.name == class_name);
         if self.classes.is_empty() && (!class_name.is_empty() || claim.class.is_none() && !claim.exists) {
@@ -145,7 +145,7 @@ impl Storage {
         None
     }
 
-    fn supply(&self, key: &str, claim: &Claim, class: Option<&Class>, wanted: &Wanted) -> Supply {
+    fn supply(&self, key: &str, claim: &Claim, class: Option<&Class>, wanted: &MountedClaim) -> VolumeSource {
         let reach = |volume: &Volume| volume.affinity.clone().unwrap_or_else(everywhere);
         let suitable = || self.volumes.values().filter(|volume| volume.suits(claim, self.class_of(claim)));
         if let Some(reserved) = suitable().find(|volume| volume.claim.as_deref() == Some(key)) {
@@ -159,7 +159,7 @@ impl Storage {
         free.map(|volume| (reach(volume), each)).chain(provisioned).collect()
     }
 
-    fn confine(&mut self, cluster: &Cluster, pod: &mut Draft, (claim, tie): (&str, Tie), supply: Supply) {
+    fn confine(&mut self, cluster: &Cluster, pod: &mut Draft, (claim, tie): (&str, Tie), supply: VolumeSource) {
         let known = self.supplies.iter().position(|known| *known == supply);
         let mut nodes = cluster.nodes().filter(|(_, node)| offered(&supply, node) > 0);
         // Local volumes would make a resource for every node. Unlike an affinity, a name leaves the domains of spreads alone.
@@ -188,7 +188,7 @@ impl Storage {
     }
 
     /// Gives a node the volumes that it reaches.
-    pub fn equip(&self, node: &mut Node) {
+    pub fn add_ports_and_volumes(&self, node: &mut Node) {
         node.allocatable.retain(|name, _| !name.starts_with(VOLUME));
         for (place, supply) in self.supplies.iter().enumerate() {
             let count = offered(supply, node);
@@ -198,7 +198,7 @@ impl Storage {
     }
 }
 
-fn offered(supply: &Supply, node: &Node) -> i64 {
+fn offered(supply: &VolumeSource, node: &Node) -> i64 {
     let reached = supply.iter().filter(|(terms, _)| terms.iter().any(|term| term.matches(node)));
     reached.fold(0, |sum, (_, count)| PLENTY.min(sum + count))
 }

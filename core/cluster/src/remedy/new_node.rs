@@ -65,7 +65,7 @@ impl<'a> Trial<'a> {
     fn fits_on_twin(&self, model: NodeId, needed: &Quantities) -> Option<NodeId> {
         let (mut scheduler, mut twin) = (self.snapshot.scheduler.clone(), node::twin(self.snapshot.node(model)));
         twin.allocatable.extend(needed.clone());
-        self.snapshot.admission.equip(&mut twin);
+        self.snapshot.admission.add_ports_and_volumes(&mut twin);
         let id = scheduler.add_node(twin).ok()?;
         self.daemons(model).try_for_each(|daemon| scheduler.bind(daemon.template, id, 0).map(drop)).ok()?;
         scheduler.rejections(self.pod.template, id).is_empty().then_some(id)

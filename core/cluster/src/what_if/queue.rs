@@ -58,7 +58,7 @@ impl Queue {
     }
 
     /// A node has more room, or takes pods again.
-    pub fn on_room(&mut self, cluster: &Cluster, id: NodeId) {
+    pub fn on_capacity(&mut self, cluster: &Cluster, id: NodeId) {
         if node::get(cluster, id).unschedulable && !self.awaits_cordoned {
             return;
         }

@@ -7,7 +7,7 @@
 mod changes;
 mod report;
 
-pub use report::Doubts;
+pub use report::Caveats;
 
 use super::queue::Queue;
 use super::{Move, SetbackKind};
@@ -33,7 +33,7 @@ enum Event {
 }
 
 /// A pod with what the run knows of it.
-struct Tracked {
+struct TrackedPod {
     pod: Pod,
     /// The node of the pod that it replaces, and since when that has not served.
     from: Option<(NodeId, u64)>,
@@ -50,7 +50,7 @@ pub struct Run<'a> {
     snapshot: &'a Snapshot,
     scheduler: Scheduler,
     /// The snapshot's pods at their places, then those that the run creates.
-    pods: Vec<Tracked>,
+    pods: Vec<TrackedPod>,
     /// The place in `pods` of each of the scheduler's pods.
     places: Vec<usize>,
     budgets: Vec<Budget>,
@@ -67,7 +67,7 @@ pub struct Run<'a> {
     unready: Vec<BTreeMap<u32, usize>>,
     /// The nodes that are being drained.
     draining: Vec<NodeId>,
-    doubts: Doubts,
+    doubts: Caveats,
     queue: Queue,
     moves: Vec<Move>,
     setbacks: Vec<(SetbackKind, usize, Sentence)>,
@@ -92,7 +92,7 @@ impl<'a> Run<'a> {
             uncreated: Vec::new(),
             unready: vec![BTreeMap::new(); snapshot.workloads.len()],
             draining: Vec::new(),
-            doubts: Doubts::default(),
+            doubts: Caveats::default(),
             queue: Queue::default(),
             moves: Vec::new(),
             setbacks: Vec::new(),
@@ -110,7 +110,7 @@ impl<'a> Run<'a> {
     }
 
     fn track(&mut self, pod: Pod) -> usize {
-        self.pods.push(Tracked { pod, from: None, note: None, gone: 0, successor: None, is_cut_off: false });
+        self.pods.push(TrackedPod { pod, from: None, note: None, gone: 0, successor: None, is_cut_off: false });
         let place = self.pods.len() - 1;
         if self.pods[place].pod.phase != Phase::Terminating {
             self.note_readiness(place);
@@ -167,7 +167,7 @@ impl<'a> Run<'a> {
                     tracked.pod.bound.take_if(|_| is_confirmed).and_then(|id| self.scheduler.unbind(id))
                 {
                     self.queue.on_pod(self.scheduler.cluster(), bound.template);
-                    self.queue.on_room(self.scheduler.cluster(), bound.node);
+                    self.queue.on_capacity(self.scheduler.cluster(), bound.node);
                 }
             }
         }
@@ -184,7 +184,7 @@ impl<'a> Run<'a> {
 
     fn evict(&mut self) {
         for place in std::mem::take(&mut self.evicting) {
-            let Tracked { pod, note, .. } = &mut self.pods[place];
+            let TrackedPod { pod, note, .. } = &mut self.pods[place];
             if budget::allow(&self.budgets, pod) {
                 let note = note.take();
                 self.replace(place, note);
@@ -197,7 +197,7 @@ impl<'a> Run<'a> {
 
     fn delete(&mut self, place: usize) {
         self.set_phase(place, Phase::Terminating);
-        let Tracked { pod, gone, .. } = &mut self.pods[place];
+        let TrackedPod { pod, gone, .. } = &mut self.pods[place];
         *gone = self.now;
         if let Some(id) = pod.bound {
             *gone += u64::from(pod.grace);
@@ -209,7 +209,7 @@ impl<'a> Run<'a> {
 
     /// Deletes a bound pod, and lets its controller replace it.
     fn replace(&mut self, place: usize, note: Option<Sentence>) {
-        let Tracked { ref pod, is_cut_off, .. } = self.pods[place];
+        let TrackedPod { ref pod, is_cut_off, .. } = self.pods[place];
         let bound =
             pod.bound.filter(|_| pod.phase != Phase::Terminating).and_then(|id| self.scheduler.cluster().pod(id));
         let Some(node) = bound.map(|bound| bound.node) else { return };
@@ -296,7 +296,7 @@ impl<'a> Run<'a> {
 
     /// A pod that waits for its victims holds its room from now on, as a nominated pod does.
     fn bind(&mut self, place: usize, node: NodeId, at: u64) {
-        let Tracked { pod, from, note, .. } = &mut self.pods[place];
+        let TrackedPod { pod, from, note, .. } = &mut self.pods[place];
         let id =
             self.scheduler.bind(pod.template, node, self.snapshot.now + at as i64).expect("the node has room for it");
         pod.bound = Some(id);

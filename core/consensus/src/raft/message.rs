@@ -1,7 +1,7 @@
 //! What Raft's replicas send to one another, and the names of their timers.
 
 use super::Reads;
-use crate::{Alarm, Entries, Index, Letter, Membership, Named, Purpose, RequestId, Term, Value};
+use crate::{Alarm, Entries, Index, Membership, Named, PeerMessage, Purpose, RequestId, Term, Value};
 use serde::Serialize;
 
 /// Why a candidate asks for votes.
@@ -160,7 +160,7 @@ impl<C, S> Message<C, S> {
     }
 }
 
-impl<C: Value, S: Value> Letter for Message<C, S> {
+impl<C: Value, S: Value> PeerMessage for Message<C, S> {
     const KINDS: &'static [(&'static str, Purpose)] = &[
         ("pre_vote", Purpose::Ask),
         ("request_vote", Purpose::Ask),

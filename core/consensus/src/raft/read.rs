@@ -18,14 +18,14 @@ use switchyard_base::ids::ReplicaId;
 /// A read that waits for its round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Pending {
-    asker: Asker,
+    asker: ReadOrigin,
     index: Index,
     round: u64,
 }
 
 /// The origin of a read: a local client, or another replica on behalf of its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Asker {
+struct ReadOrigin {
     id: RequestId,
     replica: Option<ReplicaId>,
     reads: Reads,
@@ -37,7 +37,7 @@ pub(super) struct Reading {
     /// Those that wait for their round, in the order of the rounds.
     pending: VecDeque<Pending>,
     /// Those that wait until an entry of this term is committed.
-    early: Vec<Asker>,
+    early: Vec<ReadOrigin>,
 }
 
 impl Reading {
@@ -69,7 +69,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             return out.respond(Response::ReadAt { id, index });
         }
         match (self.role, self.leader) {
-            (Role::Leader, _) => self.read_as_leader(Asker { id, replica: None, reads }, out),
+            (Role::Leader, _) => self.read_as_leader(ReadOrigin { id, replica: None, reads }, out),
             (_, Some(leader)) => {
                 out.send(leader, Message::ReadIndex { term: self.storage.current_term, id, reads });
             }
@@ -79,7 +79,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     pub(super) fn on_read_index(&mut self, from: ReplicaId, id: RequestId, reads: Reads, out: &mut RaftOutbox<C, S>) {
         match self.role {
-            Role::Leader => self.read_as_leader(Asker { id, replica: Some(from), reads }, out),
+            Role::Leader => self.read_as_leader(ReadOrigin { id, replica: Some(from), reads }, out),
             _ => out.send(from, Message::ReadIndexReply { term: self.storage.current_term, id, index: None }),
         }
     }
@@ -97,7 +97,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    fn read_as_leader(&mut self, asker: Asker, out: &mut RaftOutbox<C, S>) {
+    fn read_as_leader(&mut self, asker: ReadOrigin, out: &mut RaftOutbox<C, S>) {
         if self.lead.reading.len() >= READS_MAX {
             return self.answer(asker, Err(Refusal::Busy), out);
         }
@@ -159,8 +159,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    fn answer(&self, asker: Asker, result: Result<Index, Refusal>, out: &mut RaftOutbox<C, S>) {
-        let Asker { id, replica, .. } = asker;
+    fn answer(&self, asker: ReadOrigin, result: Result<Index, Refusal>, out: &mut RaftOutbox<C, S>) {
+        let ReadOrigin { id, replica, .. } = asker;
         match (replica, result) {
             (Some(to), _) => {
                 out.send(to, Message::ReadIndexReply { term: self.storage.current_term, id, index: result.ok() });

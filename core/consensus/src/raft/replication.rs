@@ -226,7 +226,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.send_heartbeats(out);
     }
 
-    fn peer_place(&self, id: ReplicaId) -> Option<usize> {
+    fn peer_index(&self, id: ReplicaId) -> Option<usize> {
         self.lead.peers.iter().position(|peer| peer.id == id)
     }
 
@@ -235,7 +235,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.role != Role::Leader {
             return None;
         }
-        let place = self.peer_place(from)?;
+        let place = self.peer_index(from)?;
         let peer = &mut self.lead.peers[place];
         peer.active = true;
         if round > peer.answered_round {

@@ -7,7 +7,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// A snapshot that is arriving, piece by piece and in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Arriving {
+pub(super) struct IncomingSnapshot {
     index: Index,
     term: Term,
     pub(super) received: u64,
@@ -132,7 +132,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     fn receive(&mut self, index: Index, term: Term, offset: u64, length: u64) -> u64 {
         let arriving = match &mut self.arriving {
             Some(arriving) if (arriving.index, arriving.term) == (index, term) => arriving,
-            other => other.insert(Arriving { index, term, received: 0 }),
+            other => other.insert(IncomingSnapshot { index, term, received: 0 }),
         };
         if arriving.received == offset {
             arriving.received += length;

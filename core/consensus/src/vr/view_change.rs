@@ -7,7 +7,7 @@ use switchyard_base::ids::ReplicaId;
 
 /// What a view change or a recovery has received.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Gathered<C, S> {
+pub(super) struct Responses<C, S> {
     /// The other replicas that sent StartViewChange.
     pub asking: ReplicaSet,
     /// The replicas that sent DoViewChange or RecoveryResponse.
@@ -18,13 +18,13 @@ pub(super) struct Gathered<C, S> {
     pub best: Option<(u64, State<C, S>)>,
 }
 
-impl<C, S> Default for Gathered<C, S> {
+impl<C, S> Default for Responses<C, S> {
     fn default() -> Self {
         Self { asking: ReplicaSet::EMPTY, answered: ReplicaSet::EMPTY, latest: 0, best: None }
     }
 }
 
-impl<C, S> Gathered<C, S> {
+impl<C, S> Responses<C, S> {
     /// The log of the later view is the better one, and within a view the longer.
     pub fn offer(&mut self, view: u64, state: State<C, S>) {
         match &mut self.best {
@@ -45,7 +45,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.mode = Mode::ViewChange;
         self.waiting.abandon(out);
         if view > self.numbers.view {
-            (self.numbers.view, self.gathered) = (view, Gathered::default());
+            (self.numbers.view, self.gathered) = (view, Responses::default());
             if self.params.mistake != Some(Mistake::DisklessView) {
                 out.persist((self.numbers, None));
             }
@@ -134,7 +134,7 @@ impl<C: Value, S: Value> Vr<C, S> {
     fn enter(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
         self.leave_for(view, out);
         (self.mode, self.numbers.last_normal_view) = (Mode::Normal, view);
-        (self.acks, self.gathered) = (Acks::default(), Gathered::default());
+        (self.acks, self.gathered) = (Acks::default(), Responses::default());
         self.take_state(state, out);
     }
 

@@ -5,7 +5,7 @@ use super::scene::{Columns, Scene};
 use crate::Message;
 use crate::canvas::Canvas;
 use crate::clock::Clock;
-use crate::svg::{Font, Ink, Look};
+use crate::svg::{Colour, Font, Style};
 use crate::text::{say, shortened};
 
 const FONT: Font = Font::plain(10.5);
@@ -14,7 +14,7 @@ const FONT: Font = Font::plain(10.5);
 pub(super) struct Arrow {
     from: (f64, f64),
     to: (f64, f64),
-    ink: Ink,
+    colour: Colour,
     end: End,
 }
 
@@ -35,7 +35,7 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
     for (index, message) in scene.messages.iter().enumerate() {
         let kind = message.label.split([' ', '(']).next().unwrap_or_default();
         let known = kinds.iter().position(|known| *known == kind);
-        let ink = if kind.is_empty() { Ink::Soft } else { Ink::value(known.unwrap_or(kinds.len())) };
+        let colour = if kind.is_empty() { Colour::Soft } else { Colour::value(known.unwrap_or(kinds.len())) };
         kinds.extend((known.is_none() && !kind.is_empty()).then_some(kind));
         let (start, goal) = (columns.x(scene.column(message.from)), columns.x(scene.column(message.to)));
         // The stubs of a broadcast coincide, one to each side.
@@ -53,30 +53,30 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
                 ((start, sent), (start + stub.0, sent + stub.1), end)
             }
         };
-        arrows.push(Arrow { from, to, ink, end });
+        arrows.push(Arrow { from, to, colour, end });
     }
     arrows
 }
 
 impl Arrow {
     pub fn draw(&self, pen: &mut Canvas) {
-        let (Self { from, to, ink, .. }, look) = (*self, Look::line(self.ink, 1.3));
+        let (Self { from, to, colour, .. }, look) = (*self, Style::line(self.colour, 1.3));
         match self.end {
             End::Arrives => {
                 pen.polyline(&[from, to], look);
-                pen.head(from, to, ink);
+                pen.head(from, to, colour);
             }
             End::Returns => {
                 pen.curve([from, (from.0 + 22.0, from.1), (to.0 + 22.0, to.1), to], look);
-                pen.head((to.0 + 22.0, to.1), to, ink);
+                pen.head((to.0 + 22.0, to.1), to, colour);
             }
             End::Later => pen.polyline(&[from, to], look),
             End::Never => {
                 pen.polyline(&[from, to], look.dash("3 2").pale(0.55));
-                pen.circle(to, 2.2, Look::fill(Ink::Panel).edge(ink, 1.0).pale(0.7));
+                pen.circle(to, 2.2, Style::fill(Colour::Panel).edge(colour, 1.0).pale(0.7));
             }
         }
-        pen.circle(from, 1.8, Look::fill(ink));
+        pen.circle(from, 1.8, Style::fill(colour));
     }
 
     pub fn arrives(&self) -> bool {
@@ -100,7 +100,7 @@ impl Arrow {
         };
         let further = [0.35, 0.5, 0.65, 0.8].into_iter().filter(|_| self.end == End::Arrives).map(over);
         let places: Vec<_> = [beside(dx.signum())].into_iter().chain(further).collect();
-        pen.haloed(&places, FONT, self.ink, &label)
+        pen.haloed(&places, FONT, self.colour, &label)
     }
 }
 

@@ -6,7 +6,7 @@
 use super::notes::{self, Note};
 use super::scene::{Columns, Scene};
 use crate::clock::Clock;
-use crate::{Scale, Tone};
+use crate::{Scale, Severity};
 use std::collections::BTreeMap;
 
 /// The least that an arrow falls, and the room for its label.
@@ -107,7 +107,7 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -
 }
 
 /// The lane, text and tone of a mark or of a span's beginning. A duration comes first, since a long text is cut.
-fn words(scene: &Scene, event: Event, clock: Clock) -> (usize, String, Tone) {
+fn words(scene: &Scene, event: Event, clock: Clock) -> (usize, String, Severity) {
     match event {
         Event::Mark(index) => {
             let mark = scene.marks[index];

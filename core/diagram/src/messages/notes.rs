@@ -2,9 +2,9 @@
 
 use super::scene::Columns;
 use crate::canvas::Canvas;
-use crate::svg::{Area, Font, Ink, Look};
+use crate::svg::{Area, Colour, Font, Style};
 use crate::text::{say, shortened};
-use crate::{Language, Tone};
+use crate::{Language, Severity};
 
 const NOTE_LINE: f64 = 13.5;
 
@@ -19,8 +19,9 @@ pub(super) struct Note {
 
 /// A note stands on its lane, or in one line beside it where the lanes are too close for that. It takes its height from
 /// every column that it reaches into.
-pub(super) fn place(columns: Columns, column: usize, (text, tone): (&str, Tone), free: &mut [f64]) -> Note {
-    let (font, text, lane) = (Font { size: 11.0, bold: tone != Tone::Plain }, shortened(text, 200), columns.x(column));
+pub(super) fn place(columns: Columns, column: usize, (text, tone): (&str, Severity), free: &mut [f64]) -> Note {
+    let (font, text, lane) =
+        (Font { size: 11.0, bold: tone != Severity::Plain }, shortened(text, 200), columns.x(column));
     let width_of = |lines: &[String]| lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
     let mut lines = font.wrap_evenly(
         &text,
@@ -47,21 +48,21 @@ pub(super) fn place(columns: Columns, column: usize, (text, tone): (&str, Tone),
     Note { area, font, lines, pin }
 }
 
-pub(super) fn draw(pen: &mut Canvas, note: &Note, tone: Tone, radius: f64) {
+pub(super) fn draw(pen: &mut Canvas, note: &Note, tone: Severity, radius: f64) {
     let (fill, letters) = match tone {
-        Tone::Plain => (Ink::Panel, Ink::Text),
-        Tone::Good => (Ink::Good, Ink::OnClass),
-        Tone::Fault => (Ink::Panel, Ink::of(tone)),
-        Tone::Bad => (Ink::BadWash, Ink::Bad),
+        Severity::Plain => (Colour::Panel, Colour::Text),
+        Severity::Good => (Colour::Good, Colour::OnClass),
+        Severity::Fault => (Colour::Panel, Colour::of(tone)),
+        Severity::Bad => (Colour::BadWash, Colour::Bad),
     };
     if let Some(x) = note.pin {
         pen.circle(
             (x, note.area.middle().1),
             3.5,
-            Look::fill(if tone == Tone::Plain { Ink::Text } else { Ink::of(tone) }),
+            Style::fill(if tone == Severity::Plain { Colour::Text } else { Colour::of(tone) }),
         );
     }
-    pen.rect(note.area, radius, outline(Look::fill(fill), tone));
+    pen.rect(note.area, radius, outline(Style::fill(fill), tone));
     for (place, line) in note.lines.iter().enumerate() {
         pen.centred(
             (note.area.middle().0, note.area.y + 2.5 + NOTE_LINE * (place as f64 + 0.5)),
@@ -73,20 +74,20 @@ pub(super) fn draw(pen: &mut Canvas, note: &Note, tone: Tone, radius: f64) {
     pen.take(note.area);
 }
 
-pub(super) fn outline(look: Look, tone: Tone) -> Look {
+pub(super) fn outline(look: Style, tone: Severity) -> Style {
     match tone {
-        Tone::Plain => look.edge(Ink::Strong, 1.0),
-        Tone::Good => look.edge(Ink::Good, 1.0),
-        Tone::Fault => look.edge(Ink::of(tone), 1.4).dash("4 2"),
-        Tone::Bad => look.edge(Ink::Bad, 2.5),
+        Severity::Plain => look.edge(Colour::Strong, 1.0),
+        Severity::Good => look.edge(Colour::Good, 1.0),
+        Severity::Fault => look.edge(Colour::of(tone), 1.4).dash("4 2"),
+        Severity::Bad => look.edge(Colour::Bad, 2.5),
     }
 }
 
-pub(super) fn meaning(tone: Tone, language: Language) -> String {
+pub(super) fn meaning(tone: Severity, language: Language) -> String {
     match tone {
-        Tone::Plain => String::new(),
-        Tone::Good => say!(language, "Filled: a success.", "实心：成功。"),
-        Tone::Fault => say!(language, "Dashed edge: a fault.", "虚线框：故障。"),
-        Tone::Bad => say!(language, "Thick red edge: a violation.", "红色粗框：违反性质。"),
+        Severity::Plain => String::new(),
+        Severity::Good => say!(language, "Filled: a success.", "实心：成功。"),
+        Severity::Fault => say!(language, "Dashed edge: a fault.", "虚线框：故障。"),
+        Severity::Bad => say!(language, "Thick red edge: a violation.", "红色粗框：违反性质。"),
     }
 }

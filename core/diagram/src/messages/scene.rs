@@ -1,7 +1,7 @@
 //! The selection of the lanes, messages, marks and spans that are shown.
 
 use crate::window::Budget;
-use crate::{Mark, Message, Options, Recording, Span, Tone};
+use crate::{Mark, Message, Options, Recording, Severity, Span};
 use std::collections::BTreeSet;
 use std::ptr;
 
@@ -41,7 +41,7 @@ impl<'r> Scene<'r> {
         let broken = recording.broken.as_ref().map(|broken| broken.at);
         let ends = messages.iter().filter_map(|it| it.arrived).chain(spans.iter().map(|it| it.to)).chain(broken);
         let whole = (broken.into_iter().fold(*starts.first()?, i64::min), ends.fold(*starts.last()?, i64::max));
-        let first_bad = marks.iter().find(|mark| focus.is_empty() && mark.tone == Tone::Bad).map(|mark| mark.at);
+        let first_bad = marks.iter().find(|mark| focus.is_empty() && mark.tone == Severity::Bad).map(|mark| mark.at);
         focus.extend(broken.or(first_bad));
         let window = BUDGET.window(&starts, whole, &focus, options.window);
 
@@ -58,7 +58,8 @@ impl<'r> Scene<'r> {
         // Lanes on which something stands out have the first claim, and idle ones the last.
         let room = (((f64::from(options.width) - 80.0) / LANE_WIDTH_MIN) as usize).clamp(5, LANES_MAX);
         let toned = |tone| marks.iter().filter(move |mark| mark.tone == tone).map(|mark| mark.lane);
-        let claims = toned(Tone::Bad).chain(toned(Tone::Fault)).chain(messages.iter().flat_map(|it| [it.from, it.to]));
+        let claims =
+            toned(Severity::Bad).chain(toned(Severity::Fault)).chain(messages.iter().flat_map(|it| [it.from, it.to]));
         let claims = claims.chain(marks.iter().map(|it| it.lane)).chain(spans.iter().map(|it| it.lane));
         let idle = (0..recording.lanes.len()).filter(|_| recording.lanes.len() <= 7);
         let mut lanes = BTreeSet::new();

@@ -3,7 +3,7 @@
 use super::Case;
 use super::scene::{Bar, Scene};
 use crate::canvas::Canvas;
-use crate::svg::{Font, Ink, Look};
+use crate::svg::{Colour, Font, Style};
 use crate::words::key_name;
 use switchyard_history::verdict::Dependency;
 
@@ -29,13 +29,13 @@ pub(super) fn arrows(case: &Case, scene: &Scene) -> Vec<(Curve, String)> {
 }
 
 pub(super) fn draw_line(pen: &mut Canvas, curve: Curve) {
-    pen.curve(curve, Look::line(Ink::Bad, 1.8));
-    pen.head(along(curve, 0.92), curve[3], Ink::Bad);
+    pen.curve(curve, Style::line(Colour::Bad, 1.8));
+    pen.head(along(curve, 0.92), curve[3], Colour::Bad);
 }
 
 pub(super) fn draw_label(pen: &mut Canvas, curve: Curve, label: &str) {
     let (font, places) = (Font::bold(11.5), [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|part| along(curve, part)));
-    pen.tag(&places, font, Ink::Bad, &font.cut(label, 90.0));
+    pen.tag(&places, font, Colour::Bad, &font.cut(label, 90.0));
 }
 
 fn along([a, b, c, d]: Curve, t: f64) -> (f64, f64) {

@@ -3,7 +3,7 @@
 use super::Case;
 use super::scene::{Bar, Scene, end};
 use crate::canvas::Canvas;
-use crate::svg::{Area, Font, Ink, Look};
+use crate::svg::{Area, Colour, Font, Style};
 use crate::text::say;
 use switchyard_history::{Access, Action, Operation, Outcome, Value};
 
@@ -93,19 +93,21 @@ fn face(scene: &Scene, bar: &Bar) -> Area {
     }
 }
 
-pub(super) fn draw(pen: &mut Canvas, scene: &Scene, bar: &Bar, (kind, ink): (Kind, Ink), lines: &[String]) {
-    let (area, paper) = (bar.area, Look::fill(Ink::Panel));
+pub(super) fn draw(pen: &mut Canvas, scene: &Scene, bar: &Bar, (kind, colour): (Kind, Colour), lines: &[String]) {
+    let (area, paper) = (bar.area, Style::fill(Colour::Panel));
     let edge = if area.width < 12.0 { 1.2 } else { 1.8 };
     let (look, letters) = match kind {
-        Kind::Changes => (Look::fill(ink).edge(ink, edge), Ink::OnClass),
-        Kind::Looks => (paper.edge(ink, edge), Ink::Text),
-        Kind::Open => (paper.edge(if bar.place.is_some() { ink } else { Ink::Strong }, 1.4).dash("4 3"), Ink::Soft),
-        Kind::Failed => (paper.edge(Ink::Strong, 1.0), Ink::Soft),
-        Kind::Culprit => (Look::fill(Ink::BadWash).edge(Ink::Bad, 3.0), Ink::Bad),
+        Kind::Changes => (Style::fill(colour).edge(colour, edge), Colour::OnClass),
+        Kind::Looks => (paper.edge(colour, edge), Colour::Text),
+        Kind::Open => {
+            (paper.edge(if bar.place.is_some() { colour } else { Colour::Strong }, 1.4).dash("4 3"), Colour::Soft)
+        }
+        Kind::Failed => (paper.edge(Colour::Strong, 1.0), Colour::Soft),
+        Kind::Culprit => (Style::fill(Colour::BadWash).edge(Colour::Bad, 3.0), Colour::Bad),
     };
     pen.rect(area, (area.width / 4.0).min(3.0), look);
     if kind == Kind::Failed {
-        pen.polyline(&[(area.x, area.bottom()), (area.right(), area.y)], Look::line(Ink::Strong, 1.0));
+        pen.polyline(&[(area.x, area.bottom()), (area.right(), area.y)], Style::line(Colour::Strong, 1.0));
     }
     let (x, y) = face(scene, bar).middle();
     for (place, line) in lines.iter().enumerate() {

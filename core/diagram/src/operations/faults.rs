@@ -3,9 +3,9 @@
 use super::Case;
 use super::scene::Scene;
 use crate::canvas::Canvas;
-use crate::svg::{Font, Ink, Look};
+use crate::svg::{Colour, Font, Style};
 use crate::text::{say, shortened};
-use crate::{Recording, Span, Stop, Tone};
+use crate::{Recording, Severity, Span, Stop};
 
 const FAULTS_MAX: usize = 20;
 const FONT: Font = Font::bold(11.5);
@@ -18,7 +18,8 @@ pub(super) struct Fault<'r> {
 
 pub(super) fn faults<'r>(recording: &'r Recording, case: &Case, scene: &Scene) -> Vec<Fault<'r>> {
     let rows: Vec<_> = scene.rows.iter().map(|&client| case.words.row(client)).collect();
-    let is_shown = |span: &&Span| span.tone == Tone::Fault && span.from < scene.window.1 && span.to > scene.window.0;
+    let is_shown =
+        |span: &&Span| span.tone == Severity::Fault && span.from < scene.window.1 && span.to > scene.window.0;
     let fault = |span: &'r Span| {
         let lane = recording.lanes.get(span.lane)?;
         Some(Fault { span, row: rows.iter().position(|row| row == lane)? })
@@ -38,12 +39,12 @@ impl Fault<'_> {
 
     pub fn draw_line(&self, pen: &mut Canvas, scene: &Scene, y: f64) {
         let ends = [self.span.from, self.span.to].map(|time| (scene.axis.x(time), y));
-        pen.polyline(&ends, Look::line(Ink::of(Tone::Fault), 5.0).dash("2 3"));
+        pen.polyline(&ends, Style::line(Colour::of(Severity::Fault), 5.0).dash("2 3"));
     }
 
     pub fn draw_label(&self, pen: &mut Canvas, case: &Case, scene: &Scene, y: f64) {
         let (from, to) = (scene.axis.x(self.span.from), scene.axis.x(self.span.to));
         let label = FONT.cut(&shortened(self.span.text.of(case.words.language), 60), (to - from).max(50.0));
-        pen.tag(&[0.5, 0.3, 0.7].map(|part| (from + (to - from) * part, y)), FONT, Ink::of(Tone::Fault), &label);
+        pen.tag(&[0.5, 0.3, 0.7].map(|part| (from + (to - from) * part, y)), FONT, Colour::of(Severity::Fault), &label);
     }
 }

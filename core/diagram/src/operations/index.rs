@@ -1,7 +1,7 @@
 //! An index of a history and its verdict, built once for all its pictures.
 
-use crate::story::likeliest;
-use crate::svg::Ink;
+use crate::caption::likeliest;
+use crate::svg::Colour;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::verdict::{Dependency, Finding, Obstacle};
 use switchyard_history::{Action, Consistency, History, Operation, Value, Verdict};
@@ -15,7 +15,7 @@ pub(crate) struct Index {
     /// That of the first culprit, and then the others in their order.
     pub keys: Vec<Value>,
     /// By operation, the colour of its value. It does not change when the window moves.
-    pub inks: Vec<Ink>,
+    pub colours: Vec<Colour>,
     /// By operation, the fencing token that a write carries, and the operation that got it.
     pub tokens: BTreeMap<usize, (i64, usize)>,
     /// The operations that violate the model; the headline's is the first.
@@ -36,7 +36,7 @@ pub(crate) struct Link {
 
 impl Index {
     pub fn new(history: &History, consistency: Consistency, verdict: &Verdict) -> Self {
-        let mut index = Self { inks: inks(history), ..Self::default() };
+        let mut index = Self { colours: colours(history), ..Self::default() };
         if let Some(misfit) = &verdict.misfit {
             index.culprits.push(misfit.operation);
             if let Some(alternative) = likeliest(misfit) {
@@ -55,7 +55,7 @@ impl Index {
             index.tokens = tokens(history);
             // A write has the colour of the grant whose token it carries.
             for (&write, &(_, grant)) in &index.tokens {
-                index.inks[write] = index.inks[grant];
+                index.colours[write] = index.colours[grant];
             }
         }
         index
@@ -105,16 +105,16 @@ impl Index {
 }
 
 /// Values take the colours in turn, key by key, in the order of their first mention. The initial value is grey.
-fn inks(history: &History) -> Vec<Ink> {
-    let mut keys: BTreeMap<&Value, BTreeMap<&Value, Ink>> = BTreeMap::new();
-    let mut inks = Vec::with_capacity(history.operations.len());
+fn colours(history: &History) -> Vec<Colour> {
+    let mut keys: BTreeMap<&Value, BTreeMap<&Value, Colour>> = BTreeMap::new();
+    let mut colours = Vec::with_capacity(history.operations.len());
     for operation in &history.operations {
         let values =
-            keys.entry(&operation.key).or_insert_with(|| [(history.initial_of(&operation.key), Ink::Class7)].into());
-        let next = Ink::value(values.len() - 1);
-        inks.push(value(operation).map_or(Ink::Class7, |value| *values.entry(value).or_insert(next)));
+            keys.entry(&operation.key).or_insert_with(|| [(history.initial_of(&operation.key), Colour::Class7)].into());
+        let next = Colour::value(values.len() - 1);
+        colours.push(value(operation).map_or(Colour::Class7, |value| *values.entry(value).or_insert(next)));
     }
-    inks
+    colours
 }
 
 fn value(operation: &Operation) -> Option<&Value> {

@@ -4,7 +4,7 @@ use super::Case;
 use super::bars::changes;
 use super::scene::{Bar, ROW_FONT, Scene};
 use crate::canvas::Canvas;
-use crate::svg::{Area, Font, Ink, Look};
+use crate::svg::{Area, Colour, Font, Style};
 use switchyard_history::{History, Model, Operation, Value, Verdict};
 
 const NUMBER_FONT: Font = Font::bold(11.0);
@@ -21,9 +21,9 @@ pub(super) struct Point {
 }
 
 /// A stretch of the band.
-pub(super) struct Stretch {
+pub(super) struct Interval {
     pub from: f64,
-    pub ink: Ink,
+    pub colour: Colour,
     /// The state with its key, and without.
     labels: [String; 2],
 }
@@ -76,7 +76,7 @@ pub(super) fn points(case: &Case, scene: &Scene) -> Vec<Point> {
 }
 
 /// Replays the order. An operation that changes nothing takes the colour of the state that it finds.
-pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink]) -> Vec<Stretch> {
+pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], colours: &mut [Colour]) -> Vec<Interval> {
     let history = case.words.history;
     let Some(key) = scene.key.filter(|_| history.model != Model::Transactions) else { return Vec::new() };
     let order = case.verdict.order.iter().filter(|point| history.operations[point.operation].key == *key);
@@ -85,18 +85,18 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink
     let Some(order) = order.filter(|order| has_line || (scene.line.is_none() && !order.is_empty())) else {
         return Vec::new();
     };
-    let stretch = |from, ink, state: &Value| Stretch {
+    let stretch = |from, colour, state: &Value| Interval {
         from,
-        ink,
+        colour,
         labels: [case.words.state(key, state), case.words.state(&Value::Nil, state)],
     };
-    let (mut state, mut ink) = (history.start(key), Ink::Class7);
+    let (mut state, mut colour) = (history.start(key), Colour::Class7);
     let before = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..before] {
         history.model.apply(&mut state, &history.operations[operation]);
-        ink = if changes(&history.operations[operation]) { case.index.inks[operation] } else { ink };
+        colour = if changes(&history.operations[operation]) { case.index.colours[operation] } else { colour };
     }
-    let mut band = vec![stretch(scene.axis.left, ink, &state)];
+    let mut band = vec![stretch(scene.axis.left, colour, &state)];
     for (place, &(operation, at)) in
         order.iter().enumerate().skip(before).take_while(|(_, (_, at))| *at <= scene.window.1)
     {
@@ -105,40 +105,40 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink
         if changes(&history.operations[operation]) {
             let last = band[band.len() - 1].from;
             let from = point.map_or(scene.axis.x(at), |point| point.x).max(last);
-            ink = case.index.inks[operation];
+            colour = case.index.colours[operation];
             // Operations without a bar can be many, and their states long: they get no label and share pixels.
             match point {
-                Some(_) => band.push(stretch(from, ink, &state)),
+                Some(_) => band.push(stretch(from, colour, &state)),
                 None if from - last < 1.0 && band[band.len() - 1].labels[0].is_empty() => {}
-                None => band.push(Stretch { from, ink, labels: Default::default() }),
+                None => band.push(Interval { from, colour, labels: Default::default() }),
             }
         } else if let Some(point) = point {
-            inks[point.bar] = ink;
+            colours[point.bar] = colour;
         }
     }
     band
 }
 
-pub(super) fn draw_band(pen: &mut Canvas, band: &[Stretch], name: &str, area: Area) {
+pub(super) fn draw_band(pen: &mut Canvas, band: &[Interval], name: &str, area: Area) {
     let (font, middle) = (Font::bold(12.0), area.middle().1);
-    pen.text((0.0, middle), ROW_FONT, Ink::Text, &ROW_FONT.cut(name, area.x - 8.0));
+    pen.text((0.0, middle), ROW_FONT, Colour::Text, &ROW_FONT.cut(name, area.x - 8.0));
     let ends = band.iter().skip(1).map(|next| next.from).chain([area.right()]);
     for (stretch, to) in band.iter().zip(ends) {
         let width = to.min(area.right()) - stretch.from;
         let area = Area { x: stretch.from, width: if width > 3.0 { width - 1.0 } else { width }, ..area };
-        pen.rect(area, 0.0, Look::fill(stretch.ink));
+        pen.rect(area, 0.0, Style::fill(stretch.colour));
         if let Some(label) =
             stretch.labels.iter().find(|label| !label.is_empty() && font.width(label) + 3.0 <= area.width)
         {
-            pen.centred(area.middle(), font, Ink::OnClass, label);
+            pen.centred(area.middle(), font, Colour::OnClass, label);
         }
     }
 }
 
 pub(super) fn draw_number(pen: &mut Canvas, middle: (f64, f64), number: usize) {
     let area = Area::around(middle, number_width(number), NUMBER_HEIGHT);
-    pen.rect(area, NUMBER_HEIGHT / 2.0, Look::fill(Ink::Text));
-    pen.centred(middle, NUMBER_FONT, Ink::Panel, &number.to_string());
+    pen.rect(area, NUMBER_HEIGHT / 2.0, Style::fill(Colour::Text));
+    pen.centred(middle, NUMBER_FONT, Colour::Panel, &number.to_string());
     pen.take(area);
 }
 

@@ -5,7 +5,7 @@
 //! of an event is the length of the longest chain that leads to it.
 
 use super::{error, tidy};
-use crate::{Mark, Message, Recording, Scale, Text, Tone, text};
+use crate::{Mark, Message, Recording, Scale, Severity, Text, text};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use switchyard_history::{Error, Place};
@@ -93,7 +93,7 @@ impl Log {
             }
             let (at, lane) = (causes().map(|&cause| times[cause]).max().unwrap_or(0) + 1, lanes[&event.host]);
             times[index] = at;
-            recording.marks.push(Mark { lane, at, text: Text::same(&*event.text), tone: Tone::Plain });
+            recording.marks.push(Mark { lane, at, text: Text::same(&*event.text), tone: Severity::Plain });
             recording.messages.extend(senders.iter().map(|&sender| {
                 let from = lanes[&self.events[sender].host];
                 Message { from, to: lane, sent: times[sender], arrived: Some(at), label: String::new() }

@@ -5,7 +5,7 @@
 
 use super::{START, error, json_error, tidy};
 use crate::text::count;
-use crate::{Mark, Message, Recording, Scale, Span, Text, Tone, text};
+use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
 use serde::Deserialize;
 use serde_json::Value;
 use std::cmp::Reverse;
@@ -114,16 +114,16 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
             recording.lanes.push(services[*service].clone());
             recording.lanes.len() - 1
         });
-        let tone = if is(&record.status["code"], 2, "STATUS_CODE_ERROR") { Tone::Fault } else { Tone::Plain };
+        let tone = if is(&record.status["code"], 2, "STATUS_CODE_ERROR") { Severity::Fault } else { Severity::Plain };
         let name = tidy(&record.name);
         let mut text =
-            if tone == Tone::Fault { text!("{name} (error)", "{name}（出错）") } else { Text::same(name) };
+            if tone == Severity::Fault { text!("{name} (error)", "{name}（出错）") } else { Text::same(name) };
         if record.end.is_none() {
             text = Text { en: text.en + Span::NO_END, zh: text.zh + "（未结束）" };
         }
         recording.spans.push(Span { lane, from: record.start.0 - zero, to: end(record) - zero, text, tone });
         recording.marks.extend(record.events.iter().map(|event| {
-            let tone = if event.name == "exception" { Tone::Fault } else { Tone::Plain };
+            let tone = if event.name == "exception" { Severity::Fault } else { Severity::Plain };
             Mark { lane, at: event.time.0 - zero, text: Text::same(tidy(&event.name)), tone }
         }));
     }

@@ -9,13 +9,13 @@
 //! Times are microseconds. The file is data alone: it names no program, and has no history.
 
 use super::{START, error, json_error, tidy};
-use crate::{Broken, Mark, Message, Recording, Scale, Span, Text, Tone};
+use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, ViolatedProperty};
 use serde_json::{Value, json};
 use switchyard_history::Error;
 
 const KEY: &str = "\"switchyard_recording\"";
-const TONES: [(&str, Tone); 4] =
-    [("plain", Tone::Plain), ("good", Tone::Good), ("fault", Tone::Fault), ("bad", Tone::Bad)];
+const TONES: [(&str, Severity); 4] =
+    [("plain", Severity::Plain), ("good", Severity::Good), ("fault", Severity::Fault), ("bad", Severity::Bad)];
 /// The latest time: later ones are not exact in JavaScript.
 const TIME_MAX: i64 = 1 << 53;
 
@@ -26,7 +26,7 @@ impl Recording {
         fn lines<T>(items: &[T], row: impl Fn(&T) -> Value) -> String {
             items.iter().map(|item| format!("\n{}", row(item))).collect::<Vec<_>>().join(",")
         }
-        let tone = |tone: Tone| TONES[tone as usize].0;
+        let tone = |tone: Severity| TONES[tone as usize].0;
         let (lanes, facts) = (json!(self.lanes), lines(&self.facts, |it| json!([it.en, it.zh])));
         let broken = json!(self.broken.as_ref().map(|it| json!([it.at, it.text.en, it.text.zh])));
         let marks = lines(&self.marks, |it| json!([it.lane, it.at, tone(it.tone), it.text.en, it.text.zh]));
@@ -54,7 +54,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
         }
     }
     let broken = time(&file["broken"][0]).zip(words(&file["broken"], 1));
-    recording.broken = broken.map(|(at, text)| Broken { promise: "workload", at, text });
+    recording.broken = broken.map(|(at, text)| ViolatedProperty { promise: "workload", at, text });
     Ok(recording)
 }
 

@@ -3,7 +3,7 @@
 use crate::samples::{STALE, elections, timed};
 use crate::seen::{at, parse, part, path, rect, stop, words};
 use switchyard_diagram::View::Messages;
-use switchyard_diagram::{Judged, Mark, Message, Recording, Scale, Text, Tone, read};
+use switchyard_diagram::{Judged, Mark, Message, Recording, Scale, Severity, Text, read};
 
 fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
     Message { from, to, sent, arrived, label: "Ping".to_owned() }
@@ -11,7 +11,7 @@ fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
 
 #[test]
 fn within_one_step_a_cause_stands_above_its_effect() {
-    let mark = |lane, words| Mark { lane, at: 1, text: Text::same(words), tone: Tone::Plain };
+    let mark = |lane, words| Mark { lane, at: 1, text: Text::same(words), tone: Severity::Plain };
     let recording = Recording {
         scale: Scale::Steps,
         lanes: vec!["a".into(), "b".into()],

@@ -3,7 +3,7 @@
 use crate::samples::{STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, register, timed};
 use crate::seen::{self, all, at, number, parse, part, rect, stop, words};
 use switchyard_diagram::View::Operations;
-use switchyard_diagram::{Judged, Options, Recording, Span, Tone, text};
+use switchyard_diagram::{Judged, Options, Recording, Severity, Span, text};
 
 #[test]
 fn each_number_stands_on_its_bar_over_the_value_that_the_bar_has() {
@@ -92,7 +92,7 @@ fn findings_are_arrows_between_their_operations() {
 
 #[test]
 fn a_pause_of_a_client_stands_in_its_row() {
-    let pause = |lane| Span { lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Tone::Fault };
+    let pause = |lane| Span { lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Severity::Fault };
     let history = judged("A,write,x,1,0,1\nB,write,x,2,3,6\nA,read,x,2,9,10", "").recording;
     let recording = Recording { lanes: vec!["n1".into(), "A".into()], spans: vec![pause(0), pause(1)], ..history };
     let drawing = at(&Judged::new(recording, None).unwrap(), Operations, 700);

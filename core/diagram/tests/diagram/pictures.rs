@@ -2,7 +2,9 @@
 
 use crate::samples::{self, Dice, curve, judged};
 use crate::seen::{all, assert_is_tidy, parse, words};
-use switchyard_diagram::{Broken, Judged, Language, Mark, Message, Options, Recording, Scale, Span, Text, Theme, Tone};
+use switchyard_diagram::{
+    Judged, Language, Mark, Message, Options, Recording, Scale, Severity, Span, Text, Theme, ViolatedProperty,
+};
 use switchyard_diagram::{View, chances, point_of_no_return, read};
 use switchyard_history::Consistency;
 
@@ -53,8 +55,8 @@ fn markup_in_names_and_values_stays_text() {
     let mut recording = judged("<b>&,write,<i>,<u>&amp;,0,1\n<b>&,read,<i>,</text>,2,3", "").recording;
     recording.lanes = vec![words.into(), "b".into()];
     recording.messages.push(Message { from: 0, to: 1, sent: 0, arrived: Some(1), label: words.into() });
-    recording.marks.push(Mark { lane: 0, at: 1, text: Text::same(words), tone: Tone::Bad });
-    recording.broken = Some(Broken { promise: "p", at: 1, text: Text::same(words) });
+    recording.marks.push(Mark { lane: 0, at: 1, text: Text::same(words), tone: Severity::Bad });
+    recording.broken = Some(ViolatedProperty { promise: "p", at: 1, text: Text::same(words) });
     let judged = Judged::new(recording, None).unwrap();
     for (view, theme) in judged.views().into_iter().flat_map(|view| [(view, Theme::Page), (view, Theme::Print)]) {
         let drawing = judged.draw(&Options { view, theme, ..Options::default() });
@@ -117,11 +119,11 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
             let [from, to] = [(); 2].map(|()| dice.below(lanes + 1));
             let [at, end] = [(); 2].map(|()| TIMES[dice.below(8)]);
             let label = ["word ", "字", "W"][dice.below(3)].repeat(dice.below(30));
-            let (text, tone) = (Text::same(&*label), [Tone::Plain, Tone::Bad][dice.below(2)]);
+            let (text, tone) = (Text::same(&*label), [Severity::Plain, Severity::Bad][dice.below(2)]);
             match dice.below(5) {
                 0 => recording.marks.push(Mark { lane: from, at, text, tone }),
                 1 => recording.spans.push(Span { lane: from, from: at, to: end, text, tone }),
-                2 => recording.broken = Some(Broken { promise: "p", at, text }),
+                2 => recording.broken = Some(ViolatedProperty { promise: "p", at, text }),
                 lost => {
                     recording.messages.push(Message { from, to, sent: at, arrived: (lost == 3).then_some(end), label })
                 }

@@ -1,7 +1,7 @@
 //! Logs and traces from files.
 
 use crate::samples::{GOVECTOR, OTLP, STALE, WRITE_SKEW};
-use switchyard_diagram::{Judged, Language, Options, Recording, Selection, Tone, View, read, read_with};
+use switchyard_diagram::{Judged, Language, Options, Recording, Selection, Severity, View, read, read_with};
 
 /// Each message as `from@sent>to@arrived`.
 fn messages(recording: &Recording) -> Vec<String> {
@@ -62,7 +62,10 @@ fn services_are_lanes_and_calls_between_them_messages() {
     ];
     assert_eq!(messages(&recording), expected);
     let tones: Vec<_> = recording.spans.iter().map(|span| span.tone).collect();
-    assert_eq!((tones, recording.marks.len()), (vec![Tone::Plain, Tone::Plain, Tone::Fault, Tone::Plain], 1));
+    assert_eq!(
+        (tones, recording.marks.len()),
+        (vec![Severity::Plain, Severity::Plain, Severity::Fault, Severity::Plain], 1)
+    );
 }
 
 #[test]

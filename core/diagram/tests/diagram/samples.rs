@@ -1,6 +1,8 @@
 //! Recordings of every kind that is drawn.
 
-use switchyard_diagram::{Broken, Chance, Judged, Mark, Message, Recording, Scale, Span, Tone, read, text};
+use switchyard_diagram::{
+    Chance, Judged, Mark, Message, Recording, Scale, Severity, Span, ViolatedProperty, read, text,
+};
 use switchyard_history::Consistency;
 
 /// B reads 2 after it has read 3; in microseconds.
@@ -95,21 +97,24 @@ pub fn elections(nodes: usize, steps: i64) -> Judged {
         send(voter, lane, at + 1, Some(at + 2), "Vote");
         others().for_each(|to| send(lane, to, at + 2, (dice.below(2) == 0).then_some(at + 2), "AppendEntries"));
         recording.marks.extend([
-            Mark { lane, at, text: text!("stands in term {term}", "在任期 {term} 参选"), tone: Tone::Plain },
+            Mark { lane, at, text: text!("stands in term {term}", "在任期 {term} 参选"), tone: Severity::Plain },
             Mark {
                 lane,
                 at: at + 2,
                 text: text!("leads in term {term}", "成为任期 {term} 的领导者"),
-                tone: Tone::Good,
+                tone: Severity::Good,
             },
         ]);
     }
-    recording.spans.push(Span { lane: 0, from: 2, to: 4, text: text!("paused", "暂停"), tone: Tone::Fault });
-    recording
-        .marks
-        .push(Mark { lane: 1, at: steps, text: text!("leads as well", "也成为领导者"), tone: Tone::Bad });
+    recording.spans.push(Span { lane: 0, from: 2, to: 4, text: text!("paused", "暂停"), tone: Severity::Fault });
+    recording.marks.push(Mark {
+        lane: 1,
+        at: steps,
+        text: text!("leads as well", "也成为领导者"),
+        tone: Severity::Bad,
+    });
     let text = text!("Two nodes lead in one term.", "同一任期出现了两个领导者。");
-    recording.broken = Some(Broken { promise: "election_safety", at: steps, text });
+    recording.broken = Some(ViolatedProperty { promise: "election_safety", at: steps, text });
     Judged::new(recording, None).expect("no history")
 }
 

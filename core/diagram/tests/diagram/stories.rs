@@ -3,7 +3,7 @@
 use crate::samples::{self, STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, timed};
 use std::collections::BTreeSet;
 use switchyard_diagram::Language::{En, Zh};
-use switchyard_diagram::{Broken, Judged, View, definition_of, read, text};
+use switchyard_diagram::{Judged, View, ViolatedProperty, definition_of, read, text};
 use switchyard_history::{Consistency, Criterion, Question, Work};
 
 #[test]
@@ -63,7 +63,8 @@ fn a_cycle_is_described_once() {
 fn a_violation_that_the_recording_reports_leads_story_and_views() {
     let mut recording = samples::elections(3, 7).recording;
     recording.history = timed("A,write,x,1,0,1").recording.history;
-    recording.broken = Some(Broken { promise: "one_leader", at: 7, text: text!("Two lead.", "两个领导者。") });
+    recording.broken =
+        Some(ViolatedProperty { promise: "one_leader", at: 7, text: text!("Two lead.", "两个领导者。") });
     let judged = Judged::new(recording.clone(), None).unwrap();
     let story = judged.story(En);
     assert_eq!((story.holds, &*story.headline, &*story.facts[0]), (Some(false), "Two lead.", "Linearizable."));

@@ -1,7 +1,7 @@
 //! Cases of the weaker models and of transactions.
 
 use super::linear::holds;
-use super::{Given, Problem};
+use super::{JsonInput, Problem};
 use crate::causal::Causal;
 use crate::read::words::{self, Verb};
 use crate::session::Guarantee;
@@ -11,7 +11,7 @@ use crate::{Access, Action, Error, History, Model, Operation, Outcome, Place, Va
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
-pub(super) fn session(case: &Given) -> Result<Json, Problem> {
+pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
     let mut built = Builder::new(Model::Register, Value::Nil);
     let mut writes: BTreeMap<Value, Vec<usize>> = BTreeMap::new();
     for (_, session) in case.field("sessions")?.fields()? {
@@ -27,7 +27,7 @@ pub(super) fn session(case: &Given) -> Result<Json, Problem> {
             }
         }
     }
-    let write = |value: &Given| match writes.get(&value.value()).map(Vec::as_slice) {
+    let write = |value: &JsonInput| match writes.get(&value.value()).map(Vec::as_slice) {
         Some(&[write]) => Ok(write),
         _ => Err(value.not("a value that is written once")),
     };
@@ -44,7 +44,7 @@ pub(super) fn session(case: &Given) -> Result<Json, Problem> {
     }))
 }
 
-pub(super) fn causal(case: &Given) -> Result<Json, Problem> {
+pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
     let mut built = Builder::new(Model::Register, Value::Int(0));
     for process in case.field("processes")?.items()? {
         built.next_client();
@@ -66,7 +66,7 @@ pub(super) fn causal(case: &Given) -> Result<Json, Problem> {
     Ok(json!({"causal": causal, "convergent": convergent, "memory": memory, "sequential": sequential}))
 }
 
-pub(super) fn staleness(case: &Given) -> Result<Json, Problem> {
+pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
     let mut built = Builder::new(Model::Register, Value::Nil);
     built.next_client();
     let mut free_ms = i64::MIN;
@@ -93,11 +93,11 @@ pub(super) fn staleness(case: &Given) -> Result<Json, Problem> {
     Ok(json!({"versions": versions, "behindMs": behind}))
 }
 
-pub(super) fn anomalies(case: &Given) -> Result<Json, Problem> {
+pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
     let mut built = Builder::new(Model::Transactions, Value::Nil);
     for transaction in case.field("transactions")?.items()? {
         let (ops, status) = (transaction.field("ops")?, transaction.field("status")?);
-        let access = |step: &Given| {
+        let access = |step: &JsonInput| {
             let [word, key, value] = step.tuple()?;
             let key = key.text()?.into();
             Ok(if is_write(&word)? {
@@ -109,7 +109,7 @@ pub(super) fn anomalies(case: &Given) -> Result<Json, Problem> {
         let accesses = ops.items()?.iter().map(access).collect::<Result<_, _>>()?;
         built.next_client();
         let added = built.add(&transaction, Value::Nil, Action::Transaction(accesses), Value::Nil);
-        match status.optional().map(Given::text).transpose()? {
+        match status.optional().map(JsonInput::text).transpose()? {
             None | Some("committed") => {}
             Some("aborted") => added.outcome = Outcome::Failed,
             Some(_) => return Err(status.not("committed or aborted")),
@@ -117,7 +117,7 @@ pub(super) fn anomalies(case: &Given) -> Result<Json, Problem> {
     }
     let mut order = VersionOrder::new();
     for (key, values) in case.field("versions")?.fields()? {
-        order.insert(key.into(), values.items()?.iter().map(Given::value).collect());
+        order.insert(key.into(), values.items()?.iter().map(JsonInput::value).collect());
     }
     let verdict =
         built.located(transactions::check(&built.history, Some(&order), Isolation::Serializable, Work::DEFAULT))?;
@@ -141,7 +141,7 @@ pub(super) fn anomalies(case: &Given) -> Result<Json, Problem> {
     }))
 }
 
-pub(super) fn is_write(word: &Given) -> Result<bool, Problem> {
+pub(super) fn is_write(word: &JsonInput) -> Result<bool, Problem> {
     match words::verb(word.text()?) {
         Ok((verb @ (Verb::Read | Verb::Write), _)) => Ok(verb == Verb::Write),
         _ => Err(word.not("read or write")),
@@ -151,7 +151,7 @@ pub(super) fn is_write(word: &Given) -> Result<bool, Problem> {
 /// A history without time, client by client. The line of an operation is the place of its step in `steps`.
 struct Builder<'a> {
     history: History,
-    steps: Vec<Given<'a>>,
+    steps: Vec<JsonInput<'a>>,
 }
 
 impl<'a> Builder<'a> {
@@ -164,7 +164,7 @@ impl<'a> Builder<'a> {
         self.history.clients.push(Value::Int(self.history.clients.len() as i64));
     }
 
-    fn add(&mut self, step: &Given<'a>, key: Value, action: Action, answer: Value) -> &mut Operation {
+    fn add(&mut self, step: &JsonInput<'a>, key: Value, action: Action, answer: Value) -> &mut Operation {
         let (line, client) = (self.steps.len(), self.history.clients.len() - 1);
         let name = if matches!(action, Action::Write(_)) { "write" } else { "read" };
         let (outcome, place) = (Outcome::Ok(answer), Place { line, column: 0 });

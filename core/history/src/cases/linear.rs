@@ -3,7 +3,7 @@
 //! An event is `[client, "call", operation, argument]` or `[client, "ret", answer]`; `"fail"` and `"info"` end a call as
 //! they do for Jepsen. In a key-value store the argument begins with the key: `key`, `[key, value]`, `[key, from, to]`.
 
-use super::{Given, Problem};
+use super::{JsonInput, Problem};
 use crate::read::events::{Call, Events};
 use crate::read::words::{self, Verb};
 use crate::{Error, History, Holds, Model, Outcome, Place, Value, Verdict, Work, order};
@@ -12,7 +12,7 @@ use serde_json::{Value as Json, json};
 /// Sequential consistency is not local, and out of reach for many long histories: each gets some hundredths of a second.
 const SEQUENTIAL_WORK: Work = Work(Work::DEFAULT.0 / 20);
 
-pub(super) fn check(case: &Given) -> Result<Json, Problem> {
+pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
     let (model, events) = (case.field("model")?, case.field("events")?.items()?);
     let names = || Model::ALL.map(|(name, _)| name).join(", ");
     let model = Model::named(model.text()?).ok_or_else(|| model.not(&format!("one of {}", names())))?;
@@ -32,7 +32,7 @@ pub(super) fn holds(verdict: &Verdict) -> Json {
 }
 
 /// The line of an operation is the number of its event.
-fn history(model: Model, events: &[Given]) -> Result<History, Problem> {
+fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
     let mut paired = Events::default();
     for (line, event) in events.iter().enumerate() {
         let [client, kind, third, argument, more] = event.tuple()?;

@@ -1,6 +1,6 @@
 //! Scripts for ZooKeeper and etcd.
 
-use super::{Given, Problem};
+use super::{JsonInput, Problem};
 use crate::Value;
 use crate::history::Names;
 use crate::store::etcd::{self, Compare, Etcd, Request, Target};
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 /// Every step can list the nodes of all steps before it.
 const STEPS_MAX: usize = 1_000;
 
-pub(super) fn zookeeper(case: &Given) -> Result<Json, Problem> {
+pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
     let (mut tree, mut sessions) = (ZooKeeper::default(), Names::default());
     let (mut results, mut events) = (Vec::new(), Vec::new());
     for step in case.field("steps")?.at_most(STEPS_MAX)? {
@@ -38,13 +38,13 @@ pub(super) fn zookeeper(case: &Given) -> Result<Json, Problem> {
     Ok(json!({"results": results, "events": events.collect::<Vec<_>>()}))
 }
 
-fn command(word: &Given, more: &Given) -> Result<Command, Problem> {
+fn command(word: &JsonInput, more: &JsonInput) -> Result<Command, Problem> {
     // ZooKeeper spells "any version" as -1.
-    let version = || Ok(more.optional().map(Given::whole).transpose()?.filter(|version| *version != -1));
+    let version = || Ok(more.optional().map(JsonInput::whole).transpose()?.filter(|version| *version != -1));
     Ok(match word.text()? {
         "create" => {
             let mut mode = Mode::default();
-            for flag in more.optional().map_or(Ok(Vec::new()), Given::items)? {
+            for flag in more.optional().map_or(Ok(Vec::new()), JsonInput::items)? {
                 match flag.text()? {
                     "ephemeral" => mode.ephemeral = true,
                     "sequential" => mode.sequential = true,
@@ -63,11 +63,11 @@ fn command(word: &Given, more: &Given) -> Result<Command, Problem> {
 }
 
 /// A step that etcd refuses, such as a put with a lease that has ended, leaves the revision as it is.
-pub(super) fn etcd(case: &Given) -> Result<Json, Problem> {
+pub(super) fn etcd(case: &JsonInput) -> Result<Json, Problem> {
     let (mut store, mut results) = (Etcd::default(), Vec::new());
     for step in case.field("steps")?.items()? {
         let [word, first, then, otherwise] = step.tuple()?;
-        let requests = |list: &Given| list.items()?.iter().map(request).collect::<Result<_, _>>();
+        let requests = |list: &JsonInput| list.items()?.iter().map(request).collect::<Result<_, _>>();
         let command = match word.text()? {
             "grant" => etcd::Command::Grant(first.whole()?),
             "expire" | "revoke" => etcd::Command::Revoke(first.whole()?),
@@ -90,13 +90,13 @@ pub(super) fn etcd(case: &Given) -> Result<Json, Problem> {
     Ok(json!({"results": results, "keys": keys}))
 }
 
-fn request(step: &Given) -> Result<Request, Problem> {
+fn request(step: &JsonInput) -> Result<Request, Problem> {
     let [word, key, value, lease] = step.tuple()?;
     let key = key.text()?.to_owned();
     Ok(match word.text()? {
         "put" => {
             // etcd spells "no lease" as 0.
-            let lease = lease.optional().map(Given::whole).transpose()?.filter(|lease| *lease != 0);
+            let lease = lease.optional().map(JsonInput::whole).transpose()?.filter(|lease| *lease != 0);
             Request::Put(key, value.present("a value")?, lease)
         }
         "delete" => Request::Delete(key),
@@ -105,7 +105,7 @@ fn request(step: &Given) -> Result<Request, Problem> {
     })
 }
 
-fn compare(given: &Given) -> Result<Compare, Problem> {
+fn compare(given: &JsonInput) -> Result<Compare, Problem> {
     let [key, field, relation, value] = given.tuple()?;
     let target = match field.text()? {
         "value" => Target::Value(value.present("a value")?),

@@ -1,7 +1,7 @@
 //! Cases of version vectors, quorums and the lock.
 
 use super::histories::is_write;
-use super::{Given, Problem};
+use super::{JsonInput, Problem};
 use crate::store::lock::{Lock, Resource};
 use crate::store::quorum::{Quorum, Repair, Stamped};
 use crate::store::version_vector::{Clock, Rule, Siblings};
@@ -14,7 +14,7 @@ const PUTS_MAX: usize = 300;
 const NODES_MAX: usize = 100;
 const STEPS_MAX: usize = 2_000;
 
-pub(super) fn version_vectors(case: &Given) -> Result<Json, Problem> {
+pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
     let mut key = Siblings::new(if case.field("dotted")?.flag_or_false()? { Rule::Dotted } else { Rule::Plain });
     let mut clocks: BTreeMap<&str, Clock> = BTreeMap::new();
     for put in case.field("puts")?.at_most(PUTS_MAX)? {
@@ -32,9 +32,9 @@ pub(super) fn version_vectors(case: &Given) -> Result<Json, Problem> {
     Ok(json!({"clocks": clocks, "siblings": siblings}))
 }
 
-pub(super) fn quorum(case: &Given) -> Result<Json, Problem> {
+pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     let given = case.field("nodes")?;
-    let nodes: Vec<_> = given.at_most(NODES_MAX)?.iter().map(Given::name).collect::<Result<_, _>>()?;
+    let nodes: Vec<_> = given.at_most(NODES_MAX)?.iter().map(JsonInput::name).collect::<Result<_, _>>()?;
     if nodes.iter().collect::<BTreeSet<_>>().len() < nodes.len() {
         return Err(given.not("each node once"));
     }
@@ -43,8 +43,9 @@ pub(super) fn quorum(case: &Given) -> Result<Json, Problem> {
         let within = usize::try_from(size.count()?).ok().filter(|size| (1..=nodes.len()).contains(size));
         within.ok_or_else(|| size.not(&format!("a whole number from 1 to {}", nodes.len())))
     };
-    let reached = |list: &Given| -> Result<BTreeSet<_>, Problem> {
-        let place = |node: &Given| nodes.iter().position(|known| node.json == known).ok_or_else(|| node.not("a node"));
+    let reached = |list: &JsonInput| -> Result<BTreeSet<_>, Problem> {
+        let place =
+            |node: &JsonInput| nodes.iter().position(|known| node.json == known).ok_or_else(|| node.not("a node"));
         list.items()?.iter().map(place).collect()
     };
     let mut store = Quorum::new(nodes.len(), size("r")?, size("w")?);
@@ -65,7 +66,7 @@ pub(super) fn quorum(case: &Given) -> Result<Json, Problem> {
     Ok(json!({"acknowledged": acknowledged, "reads": reads, "stores": stores, "overlap": store.overlaps()}))
 }
 
-pub(super) fn lock(case: &Given) -> Result<Json, Problem> {
+pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     let mut lock = Lock::new(case.field("ttlMs")?.count()?);
     let mut resource = if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
     let (mut tokens, mut results, mut last_ms) = (BTreeMap::new(), Vec::new(), 0);

@@ -4,7 +4,7 @@
 //! client's. With real time an operation continues any lane that has ended before its call, so there are only as many
 //! lanes as operations overlap.
 
-use super::Keeps;
+use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
 use super::prefixes::State;
 use crate::{Action, History, Value};
@@ -20,7 +20,7 @@ pub(super) struct Item {
     /// The number of its key.
     pub(super) object: usize,
     pub(super) rule: Rule,
-    pub(super) only_looks: bool,
+    pub(super) is_read_only: bool,
     pub(super) called: i64,
     /// Whatever is called later than this comes after it.
     pub(super) deadline: i64,
@@ -45,7 +45,12 @@ pub(super) struct Items {
 
 impl Items {
     /// `chosen` ascends, and under real time it has one key.
-    pub(super) fn new<'h>(history: &'h History, chosen: &[usize], keeps: Keeps, automaton: &mut Automaton<'h>) -> Self {
+    pub(super) fn new<'h>(
+        history: &'h History,
+        chosen: &[usize],
+        keeps: OrderConstraints,
+        automaton: &mut Automaton<'h>,
+    ) -> Self {
         let operations = &history.operations;
         let answer = |(call, &index): (usize, &usize)| (operations[index].answered.unwrap_or(i64::MAX), call);
         let mut by_answer: Vec<_> = chosen.iter().enumerate().map(answer).collect();
@@ -54,8 +59,11 @@ impl Items {
         let item = |(place, &(answered, call)): (usize, &(i64, usize))| {
             by_call[call] = place;
             let operation = &operations[chosen[call]];
-            let object =
-                if keeps == Keeps::RealTime { 0 } else { *objects.entry(&operation.key).or_insert(states.len()) };
+            let object = if keeps == OrderConstraints::RealTime {
+                0
+            } else {
+                *objects.entry(&operation.key).or_insert(states.len())
+            };
             if object == states.len() {
                 states.push(automaton.state(&history.start(&operation.key)));
             }
@@ -63,9 +71,9 @@ impl Items {
                 operation: chosen[call],
                 object,
                 rule: automaton.rule(operation),
-                only_looks: operation.only_looks(),
+                is_read_only: operation.is_read_only(),
                 called: operation.called,
-                deadline: if keeps == Keeps::RealTime { answered } else { i64::MAX },
+                deadline: if keeps == OrderConstraints::RealTime { answered } else { i64::MAX },
                 lane: NONE,
                 next: NONE,
                 after: NONE,

@@ -10,8 +10,8 @@
 //!
 //! Before these, transactions get the search of [`registers`], with half as much work again.
 
-use super::Keeps;
-use super::misfit::{gives, leaves, needs};
+use super::OrderConstraints;
+use super::mismatch::{gives, leaves, needs};
 use super::registers;
 use super::search::{End, Search};
 use crate::{Action, History, Model, Value, Work};
@@ -32,7 +32,7 @@ pub(super) struct Key<'h> {
 
 impl<'h> Key<'h> {
     pub(super) fn new(history: &'h History, chosen: &'h [usize]) -> Self {
-        let search = Search::new(history, chosen, Keeps::RealTime);
+        let search = Search::new(history, chosen, OrderConstraints::RealTime);
         Self { history, chosen, search, generous: None, is_hard: false, wall: None }
     }
 
@@ -50,7 +50,7 @@ impl<'h> Key<'h> {
                 return Some(End::Found(order));
             }
             self.wall = overwritten(history, self.chosen);
-            self.generous = Search::new(history, self.chosen, Keeps::RealTime).generous().map(Box::new);
+            self.generous = Search::new(history, self.chosen, OrderConstraints::RealTime).generous().map(Box::new);
         }
         if let Some(end) = self.generous.as_mut().and_then(|generous| generous.run(work, pause(*work))) {
             self.generous = None;

@@ -6,17 +6,17 @@
 //! up fewer can do all that this one can.
 
 /// The exclusive or of the [`print`]s of all parts of a position (Zobrist 1970).
-pub(super) type Print = u128;
+pub(super) type PositionHash = u128;
 
 const NONE: u32 = u32::MAX;
 const CHAINS_MIN: usize = 64;
 
 /// Random-looking bits for a number, by two rounds of SplitMix64's finaliser.
-pub(super) fn print(number: u64) -> Print {
+pub(super) fn print(number: u64) -> PositionHash {
     let mix = |mut bits: u64| {
         bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        Print::from(bits ^ (bits >> 31))
+        PositionHash::from(bits ^ (bits >> 31))
     };
     mix(number.wrapping_add(0x9e37_79b9_7f4a_7c15)) << 64 | mix(!number.wrapping_mul(0xd134_2543_de82_ef95))
 }
@@ -26,7 +26,7 @@ pub(super) fn print(number: u64) -> Print {
 pub(super) struct Memory {
     /// The latest visit of each chain. Invariant: none, or a power of two of them.
     heads: Vec<u32>,
-    prints: Vec<Print>,
+    prints: Vec<PositionHash>,
     /// For each visit the one before it in its chain.
     links: Vec<u32>,
     /// For each visit its words of used operations.
@@ -35,7 +35,7 @@ pub(super) struct Memory {
 
 impl Memory {
     /// Notes a visit unless one at least as good is known, and adds what that took to `cost`.
-    pub(super) fn is_new(&mut self, print: Print, used: &[u64], cost: &mut usize) -> bool {
+    pub(super) fn is_new(&mut self, print: PositionHash, used: &[u64], cost: &mut usize) -> bool {
         if self.prints.len() == self.heads.len() {
             self.grow();
         }

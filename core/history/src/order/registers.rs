@@ -11,10 +11,10 @@
 //! With values that are written once, a position is thus the set of placed transactions. Only orders are found here: the
 //! general search explains a violation.
 
-use super::Keeps;
+use super::OrderConstraints;
 use super::automaton::Automaton;
 use super::items::{Items, NONE};
-use super::memory::{Memory, Print, print};
+use super::memory::{Memory, PositionHash, print};
 use crate::{Access, History, Value, Work};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,7 +72,7 @@ struct Search {
     /// The items without an answer that are not placed, and of which something is read.
     optional: BTreeSet<usize>,
     path: Vec<usize>,
-    print: Print,
+    print: PositionHash,
 }
 
 impl Transaction {
@@ -83,7 +83,7 @@ impl Transaction {
 
 impl Search {
     fn new(history: &History, chosen: &[usize]) -> Option<Self> {
-        let items = Items::new(history, chosen, Keeps::RealTime, &mut Automaton::new(history, chosen));
+        let items = Items::new(history, chosen, OrderConstraints::RealTime, &mut Automaton::new(history, chosen));
         let (transactions, versions, registers, optional, path) = Default::default();
         let mut search = Self { items, transactions, versions, registers, optional, path, print: 0 };
         let (mut keys, mut numbers) = (BTreeMap::new(), BTreeMap::new());
@@ -242,7 +242,7 @@ impl Search {
     }
 
     /// Rule 4: what the key of `version` adds to the fingerprint.
-    fn print_of_key(&self, version: usize) -> Print {
+    fn print_of_key(&self, version: usize) -> PositionHash {
         let current = self.current(version);
         if self.versions[current].readers > 0 { print(1 << 32 | current as u64) } else { 0 }
     }

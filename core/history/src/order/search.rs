@@ -10,10 +10,10 @@
 //!
 //! The search keeps its own stack, so it can pause, and a long history cannot overflow the machine's.
 
-use super::Keeps;
+use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
 use super::items::{Items, NONE};
-use super::memory::{Memory, Print, print};
+use super::memory::{Memory, PositionHash, print};
 use super::prefixes::{State, UNREAD};
 use crate::{History, Value, Work};
 
@@ -36,23 +36,23 @@ pub(super) struct DeadEnd {
 
 pub(super) struct Search<'h> {
     automaton: Automaton<'h>,
-    keeps: Keeps,
+    keeps: OrderConstraints,
     /// Its heads and states are those of the present position.
     items: Items,
     /// A bit for each item without an answer that is placed.
     used: Vec<u64>,
     /// How many answered items are placed.
     placed: usize,
-    print: Print,
+    print: PositionHash,
     /// The placed items, each with the state that it found.
     path: Vec<(usize, State)>,
     /// The moves that are still to be tried, the next one last.
     moves: Vec<Move>,
     memory: Memory,
-    furthest: Furthest,
+    furthest: DeepestPosition,
     has_begun: bool,
     /// Writes without an answer are never used up.
-    is_generous: bool,
+    reuses_open_writes: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -64,7 +64,7 @@ struct Move {
 }
 
 #[derive(Default)]
-struct Furthest {
+struct DeepestPosition {
     /// None before the first position.
     progress: Option<usize>,
     front: usize,
@@ -75,7 +75,7 @@ struct Furthest {
 }
 
 impl<'h> Search<'h> {
-    pub(super) fn new(history: &'h History, chosen: &[usize], keeps: Keeps) -> Self {
+    pub(super) fn new(history: &'h History, chosen: &[usize], keeps: OrderConstraints) -> Self {
         let mut automaton = Automaton::new(history, chosen);
         let items = Items::new(history, chosen, keeps, &mut automaton);
         Self {
@@ -88,16 +88,16 @@ impl<'h> Search<'h> {
             path: Vec::with_capacity(chosen.len()),
             moves: Vec::with_capacity(chosen.len()),
             memory: Memory::default(),
-            furthest: Furthest { path: Vec::with_capacity(chosen.len()), ..Furthest::default() },
+            furthest: DeepestPosition { path: Vec::with_capacity(chosen.len()), ..DeepestPosition::default() },
             has_begun: false,
-            is_generous: false,
+            reuses_open_writes: false,
         }
     }
 
     /// The search in which writes without an answer can happen again and again; none when there is no such write.
     pub(super) fn generous(self) -> Option<Self> {
         let has_any = self.items.all[self.items.answered..].iter().any(|item| item.rule.leaves_one_state());
-        has_any.then_some(Self { is_generous: true, ..self })
+        has_any.then_some(Self { reuses_open_writes: true, ..self })
     }
 
     /// True when some order has every operation that is answered before this one of the history.
@@ -113,7 +113,7 @@ impl<'h> Search<'h> {
                 self.go_back_to(next.depth);
                 self.place(next.item, next.state);
             }
-            let front = self.place_lookers(*work);
+            let front = self.place_reads(*work);
             if front == NONE {
                 return Some(End::Found(self.path.iter().map(|(item, _)| self.items.all[*item].operation).collect()));
             }
@@ -127,7 +127,7 @@ impl<'h> Search<'h> {
     }
 
     /// Rule 2. Gives the *front*, the first answered item that is not placed.
-    fn place_lookers(&mut self, work: Work) -> usize {
+    fn place_reads(&mut self, work: Work) -> usize {
         loop {
             let front = self.items.heads.iter().copied().min().unwrap_or(NONE);
             if front == NONE || self.is_overdrawn(work) {
@@ -137,7 +137,7 @@ impl<'h> Search<'h> {
             self.automaton.debt += 4 + self.items.heads.len();
             for lane in 0..self.items.heads.len() {
                 while let Some(item) = self.items.all.get(self.items.heads[lane])
-                    && item.only_looks
+                    && item.is_read_only
                     && item.called <= deadline
                     && !self.is_overdrawn(work)
                     && let Some(state) = self.automaton.step(self.items.states[item.object], item.rule)
@@ -156,7 +156,8 @@ impl<'h> Search<'h> {
         let (first, due) = (self.moves.len(), self.items.all[front]);
         for lane in 0..self.items.heads.len() {
             let head = self.items.heads[lane];
-            let is_ready = self.items.all.get(head).is_some_and(|item| !item.only_looks && item.called <= due.deadline);
+            let is_ready =
+                self.items.all.get(head).is_some_and(|item| !item.is_read_only && item.called <= due.deadline);
             if is_ready && !self.is_overdrawn(work) {
                 self.add_move(head);
             }
@@ -236,7 +237,7 @@ impl<'h> Search<'h> {
     /// What placing and taking back have in common. Gives the state that `state` replaces.
     fn flip(&mut self, item: usize, state: State) -> State {
         match item.checked_sub(self.items.answered) {
-            Some(_) if self.is_generous && self.items.all[item].rule.leaves_one_state() => {}
+            Some(_) if self.reuses_open_writes && self.items.all[item].rule.leaves_one_state() => {}
             Some(bit) => self.used[bit / 64] ^= 1 << (bit % 64),
             None => self.print ^= print(item as u64),
         }
@@ -250,7 +251,7 @@ impl<'h> Search<'h> {
     }
 
     fn note_progress(&mut self, front: usize) {
-        let progress = Some(if self.keeps == Keeps::RealTime { front } else { self.placed });
+        let progress = Some(if self.keeps == OrderConstraints::RealTime { front } else { self.placed });
         let furthest = &mut self.furthest;
         if progress > furthest.progress {
             furthest.path.truncate(furthest.shared);

@@ -168,7 +168,7 @@ impl<'h> Key<'h> {
     }
 
     /// True when the order is known in full: no version has two that may be next.
-    fn order_register(&mut self, name: &'h Value, follows: &Follows<'h>, committed: &[bool]) -> bool {
+    fn order_register(&mut self, name: &'h Value, follows: &ReadBeforeWrite<'h>, committed: &[bool]) -> bool {
         for (value, write) in self.unranked(committed).collect::<Vec<_>>() {
             let read = follows.get(&(write.by, name)).copied();
             let is_version = |read: &&Value| self.writes.get(read).is_some_and(|it| committed[it.by] && it.is_final);
@@ -179,9 +179,9 @@ impl<'h> Key<'h> {
 }
 
 /// For a transaction and a key, the last value that it read before it wrote the key.
-type Follows<'h> = BTreeMap<(usize, &'h Value), &'h Value>;
+type ReadBeforeWrite<'h> = BTreeMap<(usize, &'h Value), &'h Value>;
 
-fn follows(history: &History) -> Follows<'_> {
+fn follows(history: &History) -> ReadBeforeWrite<'_> {
     let mut follows = BTreeMap::new();
     for (index, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
         let mut written = BTreeSet::new();

@@ -6,7 +6,7 @@
 use super::calls::{self, Call, comparable, items, shown};
 use super::report::{Finding, Part, Rules, validity};
 use super::{Edn, Failure, Kind};
-use crate::verdict::Misfit;
+use crate::verdict::Mismatch;
 use crate::{Action, Consistency, History, Holds, Model, Operation, Outcome, Value, Verdict, Work, describe, order};
 use std::collections::BTreeMap;
 
@@ -98,7 +98,7 @@ fn operation(call: &Call) -> Option<Operation> {
     Some(call.operation(comparable(key), action, outcome))
 }
 
-fn finding(rules: Rules, key: &str, call: &Call, misfit: &Misfit) -> Finding {
+fn finding(rules: Rules, key: &str, call: &Call, misfit: &Mismatch) -> Finding {
     let (node, argument) = (call.node(), &call.end.value[1]);
     let what = match call.invoke.f {
         "cas" => format!("a cas from {} to {}", shown(&argument[0]), shown(&argument[1])),

@@ -28,7 +28,7 @@ struct Element<'c> {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Fate {
+enum AddOutcome {
     Stable,
     Lost,
     NeverRead,
@@ -38,7 +38,7 @@ pub(super) fn check(calls: &[Call]) -> Part {
     let mut part = Part::default();
     let elements = elements(calls, &mut part);
     let with = |fate| elements.iter().filter(|element| element.fate() == fate).collect::<Vec<_>>();
-    let (stable, lost, never_read) = (with(Fate::Stable), with(Fate::Lost), with(Fate::NeverRead));
+    let (stable, lost, never_read) = (with(AddOutcome::Stable), with(AddOutcome::Lost), with(AddOutcome::NeverRead));
     part.findings.extend(lost.first().and_then(|element| element.lacking("lost", element.absent?, lost.len())));
     if stable.is_empty() && lost.is_empty() {
         let sentence = format!("no value was read, of {} that were added", elements.len());
@@ -136,12 +136,12 @@ impl<'c> Element<'c> {
         &self.add.invoke.value
     }
 
-    fn fate(&self) -> Fate {
+    fn fate(&self) -> AddOutcome {
         let [present, absent] = [self.present, self.absent].map(|read| read.map(|read| read.invoked));
         match self.known {
-            _ if present > absent => Fate::Stable,
-            Some(known) if absent > Some(known.ended) => Fate::Lost,
-            _ => Fate::NeverRead,
+            _ if present > absent => AddOutcome::Stable,
+            Some(known) if absent > Some(known.ended) => AddOutcome::Lost,
+            _ => AddOutcome::NeverRead,
         }
     }
 

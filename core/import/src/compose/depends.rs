@@ -16,15 +16,15 @@ const CONDITIONS: [(&str, Condition); 3] = [
 
 /// What a service waits for.
 #[derive(Debug, Default)]
-pub(super) struct Needs {
+pub(super) struct Dependencies {
     pub conditions: BTreeMap<String, Condition>,
     /// Those of them that it starts without, where they do not start.
     pub optional: BTreeSet<String>,
 }
 
 /// Reads what `service` waits for, out of the services that there are.
-pub(super) fn needs(service: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Needs, ReadError> {
-    let mut reader = Reader { service, names, files, needs: Needs::default() };
+pub(super) fn needs(service: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Dependencies, ReadError> {
+    let mut reader = Reader { service, names, files, needs: Dependencies::default() };
     reader.shared()?;
     if let Some(node) = field(&service.node, "depends_on") {
         let read = match node.value {
@@ -40,7 +40,7 @@ struct Reader<'r, 'b> {
     service: &'r Pair<'r>,
     names: &'r BTreeSet<&'r str>,
     files: &'r mut Files<'b>,
-    needs: Needs,
+    needs: Dependencies,
 }
 
 impl Reader<'_, '_> {

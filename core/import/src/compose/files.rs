@@ -1,7 +1,7 @@
 //! The files that a Compose file refers to, and the positions of errors in them.
 
 use crate::tree::Ignored;
-use crate::{Beside, text};
+use crate::{FileLoader, text};
 use std::borrow::Cow;
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{self, Mark, Node, Pair, ReadError, Value};
@@ -14,7 +14,7 @@ const FILE: u32 = 1 << 24;
 
 /// What has been read so far for one Compose file, and what is to be told of it.
 pub(super) struct Files<'b> {
-    beside: Beside<'b>,
+    beside: FileLoader<'b>,
     /// By their numbers; the first is the one that names the others.
     names: Vec<String>,
     /// How many bytes may still be read.
@@ -25,7 +25,7 @@ pub(super) struct Files<'b> {
 }
 
 impl<'b> Files<'b> {
-    pub fn new(beside: Beside<'b>) -> Self {
+    pub fn new(beside: FileLoader<'b>) -> Self {
         Self { beside, names: Vec::new(), room: TEXT_LIMIT, incomplete: false, ignored: Ignored::default() }
     }
 

@@ -4,7 +4,7 @@
 
 use super::admission::{Admitted, Bound, Denial, PRIORITY_CLASS};
 use super::constraints::{keep_apart, match_nothing};
-use super::pod::{Made, set_demand};
+use super::pod::{Converted, set_demand};
 use super::quota::{self, Charge, Quota};
 use super::resource::amount;
 use super::{Context, Placed};
@@ -28,8 +28,8 @@ pub fn create(services: &mut [Placed], quotas: &mut [Quota], cx: &mut Context) {
 }
 
 /// The containers of a service are alike, so replicas without a node that differ from those with one become a second service.
-pub fn split(made: &mut Made, cx: &mut Context) -> Option<ServiceSpec> {
-    let Made { service, next, existing, is_held, .. } = made;
+pub fn split(made: &mut Converted, cx: &mut Context) -> Option<ServiceSpec> {
+    let Converted { service, next, existing, is_held, .. } = made;
     let placed = service.placed_on.len() as u16;
     if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_held {
         return None;
@@ -52,8 +52,8 @@ pub fn split(made: &mut Made, cx: &mut Context) -> Option<ServiceSpec> {
     Some(rest)
 }
 
-fn admit(made: &mut Made, quotas: &mut [Quota], cx: &mut Context) {
-    let Made { service, next: Admitted { template, charge, denial, .. }, existing, .. } = made;
+fn admit(made: &mut Converted, quotas: &mut [Quota], cx: &mut Context) {
+    let Converted { service, next: Admitted { template, charge, denial, .. }, existing, .. } = made;
     let is_job = service.kind == ServiceKind::Job;
     let wanted = match service.kind {
         ServiceKind::Daemon if cx.nodes.is_empty() => assumed::NODES.into(),
@@ -104,7 +104,7 @@ fn gets_daemon(node: &Node, pod: &PodTemplate) -> bool {
 }
 
 /// Existing pods show what their classes gave them.
-fn note_unknown_classes(Made { service, next, existing, .. }: &Made, cx: &mut Context) {
+fn note_unknown_classes(Converted { service, next, existing, .. }: &Converted, cx: &mut Context) {
     for (kind, class) in &next.unknown {
         let (class, name) = (short(class), &service.name);
         if *kind == PRIORITY_CLASS && service.priority == 0 {

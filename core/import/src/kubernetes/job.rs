@@ -2,7 +2,7 @@
 
 use super::Context;
 use super::object::Object;
-use super::pod::{Made, from_spec, read_spec};
+use super::pod::{Converted, from_spec, read_spec};
 use super::workload::{count, template};
 use crate::assumed;
 use crate::tree::{entries, field, flag, items, need, note_others, read, text, whole};
@@ -14,7 +14,7 @@ use switchyard_scenario::{CONTAINERS, RestartPolicy, ServiceKind};
 pub const VOLCANO: &str = "batch.volcano.sh";
 
 /// The pods that an object makes; `None` for kinds that make none.
-pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, ReadError> {
+pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
     let made = match (object.kind.as_str(), object.group.as_str()) {
         ("Job", VOLCANO) => tasks(object, cx)?,
         ("Job", _) => {
@@ -33,7 +33,7 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, 
 }
 
 /// `restart` is what a controller fills in for pods that name no policy; the API server refuses a Job without any.
-fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Context) -> Result<Made, ReadError> {
+fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Context) -> Result<Converted, ReadError> {
     let mut made = template(name, spec, cx)?;
     if ["template", "spec", "restartPolicy"].into_iter().try_fold(spec, field).is_none() {
         let missing = "\"restartPolicy\" is missing: the pods of a Job are restarted OnFailure or Never";
@@ -69,9 +69,9 @@ fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Conte
 }
 
 /// A suspended job has no pods: so Kueue holds one until there is room for it. True when `spec` says so.
-fn hold(parts: &mut [Made], spec: &Node, cx: &mut Context) -> Result<bool, ReadError> {
+fn hold(parts: &mut [Converted], spec: &Node, cx: &mut Context) -> Result<bool, ReadError> {
     let is_suspended = read(spec, "suspend", flag)?.unwrap_or(false);
-    for Made { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
+    for Converted { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
         service.replicas = 0;
         cx.ignored.add(format!("{} is suspended, so it has no pods: write suspend: false to see it run", service.name));
     }
@@ -79,7 +79,7 @@ fn hold(parts: &mut [Made], spec: &Node, cx: &mut Context) -> Result<bool, ReadE
 }
 
 /// So many pods that end after their work.
-pub fn work(made: &mut Made, pods: u16) {
+pub fn work(made: &mut Converted, pods: u16) {
     let service = &mut made.service;
     service.kind = ServiceKind::Job;
     service.work = Some(assumed::WORK);
@@ -93,7 +93,7 @@ pub fn work(made: &mut Made, pods: u16) {
 }
 
 /// The job of a CronJob, once.
-fn cron(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
+fn cron(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let name = object.name()?;
     need(object.node, "spec", |spec| {
         let mut made =
@@ -109,7 +109,7 @@ fn cron(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
 }
 
 /// A job of Volcano: several tasks, each with pods of its own.
-fn tasks(object: &Object, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
+fn tasks(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
     let name = object.name()?;
     cx.ignored.add(format!("the pods of the Volcano job {name} start one by one, not as a gang"));
     need(object.node, "spec", |spec| {
@@ -125,7 +125,7 @@ fn tasks(object: &Object, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
 }
 
 /// A job of Kubeflow: a map of roles, such as a master and workers. `None` for other kinds of that group.
-fn roles(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, ReadError> {
+fn roles(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
     let Some(spec) = field(object.node, "spec") else { return Ok(None) };
     let Some(specs) = entries(spec)?.iter().find(|pair| pair.key.ends_with("ReplicaSpecs")) else { return Ok(None) };
     let name = object.name()?;
@@ -139,7 +139,7 @@ fn roles(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, ReadErr
 }
 
 /// Pods alike of a job that has others too. `class` is the priority class of pods that name none.
-fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<Made, ReadError> {
+fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<Converted, ReadError> {
     let pods = read(node, "replicas", count)?.unwrap_or(1);
     let mut made = need(node, "template", |template| {
         let mut spec = read_spec(template, cx)?;
@@ -153,7 +153,7 @@ fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<Made
 }
 
 /// A set of Jobs, each of them several times.
-fn set(object: &Object, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
+fn set(object: &Object, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
     let name = object.name()?;
     need(object.node, "spec", |spec| {
         let jobs = need(spec, "replicatedJobs", |jobs| Ok(items(jobs)?.to_vec()))?;

@@ -6,7 +6,7 @@
 use super::admission::{Admitted, Stage};
 use super::constraints::one_of;
 use super::object::{Key, OWN_LABELS, Object, REVISION};
-use super::pod::{Made, from_spec, is_held, read_spec, set_demand};
+use super::pod::{Converted, from_spec, is_held, read_spec, set_demand};
 use super::spec::PodSpec;
 use super::value::{at, word};
 use super::{Context, ENTRIES, job, workload};
@@ -54,7 +54,7 @@ impl Pod<'_, '_, '_> {
         Ok(PodSpec { node_name: None, ..spec })
     }
 
-    fn service(&self, name: &str, cx: &mut Context) -> Result<Made, ReadError> {
+    fn service(&self, name: &str, cx: &mut Context) -> Result<Converted, ReadError> {
         from_spec(name.to_owned(), self.object.node, self.spec(cx)?, cx).map_err(|error| self.object.locate(error))
     }
 
@@ -174,7 +174,7 @@ fn maker_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, ReadEr
 }
 
 /// Puts the containers of a service where its pods are.
-pub fn settle(made: &mut Made, object: &Object, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
+pub fn settle(made: &mut Converted, object: &Object, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
     let status = field(object.node, "status");
     let done = status.map(|status| read(status, "succeeded", |it| whole(it, u16::MAX.into()))).transpose()?.flatten();
     let service = &mut made.service;
@@ -193,7 +193,7 @@ pub fn settle(made: &mut Made, object: &Object, pods: &[Pod], cx: &mut Context) 
 
 /// Takes requests and priorities from existing pods, which have what admission added to their template. Replicas are alike
 /// but for their revision, so one with a node stands for all with one, and one without for the others.
-fn observe(made: &mut Made, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
+fn observe(made: &mut Converted, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
     let (bound, pending): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| pod.node.is_some());
     made.existing.clear();
     made.is_held = pending.first().is_some_and(|pod| is_held(pod.object.node));
@@ -218,7 +218,7 @@ fn observe(made: &mut Made, pods: &[Pod], cx: &mut Context) -> Result<(), ReadEr
     Ok(())
 }
 
-fn place(made: &mut Made, pods: &[Pod], cx: &mut Context) {
+fn place(made: &mut Converted, pods: &[Pod], cx: &mut Context) {
     let service = &mut made.service;
     let mut placed: Vec<String> = pods.iter().filter_map(|pod| pod.node.clone()).collect();
     if !cx.nodes.is_empty() {
@@ -245,8 +245,8 @@ fn place(made: &mut Made, pods: &[Pod], cx: &mut Context) {
 }
 
 /// The services of pods whose maker is not in the file: one for all that are alike.
-pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
-    let mut groups: Vec<(Made, Vec<Pod>)> = Vec::new();
+pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Converted>, ReadError> {
+    let mut groups: Vec<(Converted, Vec<Pod>)> = Vec::new();
     let is_known = MAKERS.contains(&maker.kind.as_str()) || maker.kind == "Node";
     let mut has_pending = false;
     for one in pods {

@@ -15,7 +15,7 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
 
 /// A service, and what decides which of its pods are created.
-pub struct Made {
+pub struct Converted {
     pub service: ServiceSpec,
     pub spec: PodSpec,
     /// The pod that is created next.
@@ -115,7 +115,7 @@ const LISTED: [(&str, &str, &[&str]); 4] = [
 ];
 
 /// A pod, or the template of one: the object with `spec`.
-pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<Made, ReadError> {
+pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<Converted, ReadError> {
     from_spec(name, node, read_spec(node, cx)?, cx)
 }
 
@@ -131,7 +131,7 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
 }
 
 /// The service of `spec`, which was read from `node`.
-pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> Result<Made, ReadError> {
+pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> Result<Converted, ReadError> {
     let mut next = cx.admission.admit(&spec, if spec.was_admitted { Stage::Existing } else { Stage::New });
     if let Some(node) = spec.node_name.as_ref().filter(|_| spec.was_admitted) {
         confine(&mut next.template, node);
@@ -139,7 +139,7 @@ pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> 
     let mut service = need(node, "spec", |node| service(name, node, &spec, cx))?;
     set_demand(&mut service, &next);
     constraints::apply(&mut service, &spec, &next.template, cx);
-    Ok(Made { service, spec, next, existing: Vec::new(), is_held: false })
+    Ok(Converted { service, spec, next, existing: Vec::new(), is_held: false })
 }
 
 /// Whether a Pod without a node waits for what a run does not simulate: a gate, or a volume that its scheduler names.

@@ -3,7 +3,7 @@
 use super::constraints::expressions;
 use super::object::{Key, Object};
 use super::placement::selector;
-use super::pod::Made;
+use super::pod::Converted;
 use super::quota::{self, Quota};
 use super::{Context, Placed, creation};
 use crate::tree::{Ignored, field, misfit, need, note_others, read, text, whole};
@@ -130,7 +130,7 @@ fn without_behavior(name: &str) -> String {
 fn protect(services: &mut [Placed], budgets: &[DisruptionBudget], cx: &mut Context) {
     for DisruptionBudget { name, namespace, labels, budget } in budgets {
         let mut any = false;
-        for Placed { made: Made { service, .. }, key } in services.iter_mut() {
+        for Placed { made: Converted { service, .. }, key } in services.iter_mut() {
             let matches = labels.as_ref().is_some_and(|all| all.iter().all(|label| label.holds(&service.labels)));
             if !matches || key.namespace != *namespace {
                 continue;

@@ -1,7 +1,7 @@
 //! Long-running workloads: their replicas, update strategy and pod template. Those that run to completion are in `job`.
 
 use super::object::Object;
-use super::pod::{Made, is_held, pod};
+use super::pod::{Converted, is_held, pod};
 use super::rules::{portion, surge};
 use super::{Context, job};
 use crate::tree::{field, need, note_others, one_of, read, text, whole};
@@ -9,7 +9,7 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{CONTAINERS, EvictionDelay, Portion, ServiceKind, Spread, Unsatisfied, UpdateStrategy};
 
 /// The pods that an object makes; `None` for kinds that make none.
-pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, ReadError> {
+pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Converted>>, ReadError> {
     let made = match (object.kind.as_str(), object.group.as_str()) {
         ("Pod", _) => vec![bare(object, cx)?],
         ("Deployment" | "ReplicaSet" | "ReplicationController" | "DeploymentConfig" | "CloneSet" | "Rollout", _) => {
@@ -24,7 +24,7 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, 
 }
 
 /// The pods that the template in `of` describes.
-pub fn template(name: String, of: &Node, cx: &mut Context) -> Result<Made, ReadError> {
+pub fn template(name: String, of: &Node, cx: &mut Context) -> Result<Converted, ReadError> {
     need(of, "template", |template| pod(name, template, cx))
 }
 
@@ -33,7 +33,7 @@ pub fn count(node: &Node) -> Result<u16, ReadError> {
 }
 
 /// A pod that nothing looks after: where it is, it stays.
-fn bare(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
+fn bare(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let mut made = pod(object.name()?, object.node, cx)?;
     made.service.eviction_delay = EvictionDelay::Never;
     made.is_held = made.spec.node_name.is_none() && is_held(object.node);
@@ -43,7 +43,7 @@ fn bare(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
     Ok(made)
 }
 
-fn deployment(object: &Object, cx: &mut Context) -> Result<Option<Made>, ReadError> {
+fn deployment(object: &Object, cx: &mut Context) -> Result<Option<Converted>, ReadError> {
     let name = object.name()?;
     need(object.node, "spec", |spec| {
         if let (None, Some(_)) = (field(spec, "template"), field(spec, "workloadRef")) {
@@ -126,7 +126,7 @@ fn in_place(spec: &Node, what: &str, cx: &mut Context) -> Result<UpdateStrategy,
     Ok(update.flatten().unwrap_or(default))
 }
 
-fn stateful(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
+fn stateful(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let name = object.name()?;
     need(object.node, "spec", |spec| {
         let mut made = template(name, spec, cx)?;
@@ -158,7 +158,7 @@ fn stateful(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
     })
 }
 
-fn daemon(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
+fn daemon(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let name = object.name()?;
     need(object.node, "spec", |spec| {
         let mut made = template(name, spec, cx)?;
@@ -172,7 +172,7 @@ fn daemon(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
 }
 
 /// A service of Knative has the pods that it begins with, or its fewest.
-fn knative(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
+fn knative(object: &Object, cx: &mut Context) -> Result<Converted, ReadError> {
     let name = object.name()?;
     need(object.node, "spec", |spec| {
         let notes =
@@ -194,7 +194,7 @@ fn knative(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
 }
 
 /// What the scheduler does with pods that say nothing of how evenly they are to lie.
-pub fn spread_by_default(made: &mut Made) {
+pub fn spread_by_default(made: &mut Converted) {
     if !made.service.spread.is_empty() {
         return;
     }

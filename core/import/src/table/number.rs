@@ -56,7 +56,7 @@ impl Numerals {
     }
 
     /// The number in the spelling of programs.
-    fn plain<'t>(&self, text: &'t str) -> Result<Cow<'t, str>, Unread> {
+    fn plain<'t>(&self, text: &'t str) -> Result<Cow<'t, str>, NumberError> {
         let Some(last) = text.rfind([',', '.']) else { return Ok(Cow::Borrowed(text)) };
         let (sign, other, meaning) = match &text[last..=last] {
             "," => (",", ".", self.comma),
@@ -64,20 +64,20 @@ impl Numerals {
         };
         let has_fraction = match text.matches(sign).count() {
             1 if text.contains(other) || !in_thousands(text, sign) => true,
-            1 if meaning == Sign::Unclear => return Err(Unread::TwoWays),
+            1 if meaning == Sign::Unclear => return Err(NumberError::TwoWays),
             1 => meaning == Sign::Fraction,
             _ => false,
         };
         let (whole, thousands) = if has_fraction { (&text[..last], other) } else { (text, sign) };
         match whole.contains(thousands) {
-            true if !in_thousands(whole, thousands) => Err(Unread::NoNumber),
+            true if !in_thousands(whole, thousands) => Err(NumberError::NoNumber),
             false if sign == "." => Ok(Cow::Borrowed(text)),
             _ => Ok(Cow::Owned(text.replace(thousands, "").replace(',', "."))),
         }
     }
 
     /// Reads a number; `Err` says what was expected instead.
-    pub fn number(&self, cell: &str) -> Result<f64, Unread> {
+    pub fn number(&self, cell: &str) -> Result<f64, NumberError> {
         let cell = &*narrow(cell);
         let grouping = |letter: char| matches!(letter, ' ' | '\'' | '’' | '\u{a0}' | '\u{202f}' | '\u{2009}');
         let joined: Cow<str> = match cell.contains(grouping) {
@@ -93,16 +93,16 @@ impl Numerals {
         let plain = self.plain(&joined)?;
         let number =
             plain.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte)).then(|| plain.parse().ok());
-        number.flatten().ok_or(Unread::NoNumber)
+        number.flatten().ok_or(NumberError::NoNumber)
     }
 
     /// Reads a number with or without a unit, in what `unit` counts; a bare one is `own` of that.
-    pub fn measured(&self, cell: &str, own: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, Unread> {
+    pub fn measured(&self, cell: &str, own: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, NumberError> {
         self.term(cell, unit).map(|(number, each)| number * each.unwrap_or(own))
     }
 
     /// A number, and the size of its unit if it has one.
-    fn term(&self, cell: &str, unit: fn(&str) -> Option<f64>) -> Result<(f64, Option<f64>), Unread> {
+    fn term(&self, cell: &str, unit: fn(&str) -> Option<f64>) -> Result<(f64, Option<f64>), NumberError> {
         let is_unit = |(at, letter): (usize, char)| {
             let exponent = matches!(letter, 'e' | 'E')
                 && cell[at + 1..].starts_with(|next: char| next.is_ascii_digit() || next == '-' || next == '+');
@@ -111,14 +111,14 @@ impl Numerals {
         let end = cell.char_indices().find(|letter| is_unit(*letter)).map_or(cell.len(), |(at, _)| at);
         let each = match &cell[end..] {
             "" => None,
-            word => Some(unit(&word.to_lowercase()).ok_or(Unread::NoNumber)?),
+            word => Some(unit(&word.to_lowercase()).ok_or(NumberError::NoNumber)?),
         };
         Ok((self.number(cell[..end].trim_end())?, each))
     }
 
     /// Reads a number of processors or nodes: `1K` of Slurm is 1024, `500m` of Kubernetes is half of one, and of a range
     /// `2-4` the least counts.
-    pub fn count(&self, cell: &str) -> Result<f64, Unread> {
+    pub fn count(&self, cell: &str) -> Result<f64, NumberError> {
         let unit = |word: &str| match word.trim_end_matches('s') {
             "k" => Some(1_024.0),
             "m" => Some(1e-3),
@@ -132,21 +132,21 @@ impl Numerals {
 
     /// Reads a length of time whose bare numbers are so many `seconds` each, a clock, or a date as the time since 1970. A
     /// clock of two numbers begins with one that counts `first` seconds.
-    pub fn time(&self, cell: &str, seconds: f64, first: f64) -> Result<Duration, Unread> {
+    pub fn time(&self, cell: &str, seconds: f64, first: f64) -> Result<Duration, NumberError> {
         let cell = &*narrow(cell);
         let read = match (calendar::clock(cell, first), Date::read(cell)) {
             (Some(clock), _) => clock,
-            (None, Some(date)) => date.since_1970(self.dates).ok_or(Unread::TwoDates)?,
+            (None, Some(date)) => date.since_1970(self.dates).ok_or(NumberError::TwoDates)?,
             (None, None) => self
                 .measured(cell, seconds, unit)
                 .or_else(|why| clock::sum_of_terms(cell, seconds, &|term| self.term(term, unit).ok()).ok_or(why))?,
         };
-        Duration::from_secs_f64(read).ok_or(if read > 0.0 { Unread::TooLong } else { Unread::NoNumber })
+        Duration::from_secs_f64(read).ok_or(if read > 0.0 { NumberError::TooLong } else { NumberError::NoNumber })
     }
 
     /// True for what is meant as a time, even if it is too long or an ambiguous date.
     pub fn is_time(&self, cell: &str) -> bool {
-        !matches!(self.time(cell, 1.0, HOUR), Err(Unread::NoNumber | Unread::TwoWays))
+        !matches!(self.time(cell, 1.0, HOUR), Err(NumberError::NoNumber | NumberError::TwoWays))
     }
 }
 
@@ -190,7 +190,7 @@ fn in_thousands(text: &str, sign: &str) -> bool {
 
 /// Why a cell is no number.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Unread {
+pub(super) enum NumberError {
     NoNumber,
     /// `1,234` where nothing tells what the comma is.
     TwoWays,
@@ -218,7 +218,7 @@ pub(super) fn unit(word: &str) -> Option<f64> {
 
 #[cfg(test)]
 mod tests {
-    use super::{HOUR, Numerals, Unread};
+    use super::{HOUR, NumberError, Numerals};
 
     fn learnt(cells: &[&str]) -> Numerals {
         let mut numerals = Numerals::UNCLEAR;
@@ -240,8 +240,8 @@ mod tests {
 
     #[test]
     fn a_sign_before_three_digits_is_what_the_table_says() {
-        let two_ways = Err(Unread::TwoWays);
-        let cases: [(&[&str], &str, Result<f64, Unread>); 14] = [
+        let two_ways = Err(NumberError::TwoWays);
+        let cases: [(&[&str], &str, Result<f64, NumberError>); 14] = [
             (&[], "1.234", Ok(1.234)),
             (&[], "1,234", two_ways),
             (&["2,5"], "1,234", Ok(1.234)),
@@ -255,7 +255,7 @@ mod tests {
             (&[], "1.234.567", Ok(1_234_567.0)),
             (&[], "1 234", Ok(1_234.0)),
             (&[], "1'234.5", Ok(1_234.5)),
-            (&[], "1,2,3", Err(Unread::NoNumber)),
+            (&[], "1,2,3", Err(NumberError::NoNumber)),
         ];
         for (cells, text, expected) in cases {
             assert_eq!(learnt(cells).number(text), expected, "{text} beside {cells:?}");

@@ -2,7 +2,7 @@
 
 use super::calendar::{self, DAY, HOUR};
 use super::columns::Columns;
-use super::number::{self, Numerals, Sign, Unread};
+use super::number::{self, NumberError, Numerals, Sign};
 use super::remarks::Remark;
 use super::sheet::is_comment;
 use super::survey::{Epoch, Survey};
@@ -114,21 +114,21 @@ impl<'r> Row<'r> {
         ScenarioError { line, column: place, path: column.to_owned(), message }
     }
 
-    fn unread(&self, column: &str, cell: &str, why: Unread, expected: &str) -> ScenarioError {
+    fn unread(&self, column: &str, cell: &str, why: NumberError, expected: &str) -> ScenarioError {
         self.fault(
             column,
             match why {
-                Unread::NoNumber => format!("{:?} where {expected} was expected", short(cell)),
-                Unread::TooLong => format!(
+                NumberError::NoNumber => format!("{:?} where {expected} was expected", short(cell)),
+                NumberError::TooLong => format!(
                     "{:?} is too large: a time is at most {} s, about 285 years. For a smaller unit, write it behind the \
                      column's name, such as (ms) or (ns)",
                     short(cell),
                     LONGEST / SECOND
                 ),
-                Unread::TwoDates => {
+                NumberError::TwoDates => {
                     format!("{:?} may begin with the day or with the month: write dates as 2026-01-31", short(cell))
                 }
-                Unread::TwoWays => {
+                NumberError::TwoWays => {
                     let (whole, plain) = (cell.replace(',', ""), cell.replace(',', "."));
                     format!(
                         "{:?} may be {} or {}: write it without the comma",
@@ -210,11 +210,12 @@ impl<'r> Row<'r> {
     fn within(
         &self,
         (column, cell): (&str, &str),
-        read: Result<f64, Unread>,
+        read: Result<f64, NumberError>,
         range: std::ops::RangeInclusive<f64>,
         what: &str,
     ) -> Result<Option<f64>, ScenarioError> {
-        let read = read.and_then(|number| if range.contains(&number) { Ok(number) } else { Err(Unread::NoNumber) });
+        let read =
+            read.and_then(|number| if range.contains(&number) { Ok(number) } else { Err(NumberError::NoNumber) });
         read.map(Some).map_err(|why| self.unread(column, cell, why, what))
     }
 
@@ -299,7 +300,7 @@ impl<'r> Row<'r> {
         const WHAT: &str = "a whole number";
         match self.counted(column, f64::from(i32::MIN)..=f64::from(i32::MAX), WHAT)? {
             Some(number) if number.fract() != 0.0 => {
-                Err(self.unread(column, self.text(column).unwrap_or_default(), Unread::NoNumber, WHAT))
+                Err(self.unread(column, self.text(column).unwrap_or_default(), NumberError::NoNumber, WHAT))
             }
             number => Ok(number.map(|number| number as i32)),
         }

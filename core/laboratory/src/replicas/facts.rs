@@ -3,7 +3,7 @@
 use super::Replicas;
 use crate::condition::Condition;
 use switchyard_consensus::{Protocol as _, Role, Status};
-use switchyard_trace::predicate::{Facts, Gauge, Names, NodeState, TaskState, Who};
+use switchyard_trace::predicate::{Facts, Gauge, Names, NodeGroup, NodeState, TaskState};
 
 impl Replicas {
     pub fn names(&self) -> Names<'static> {
@@ -46,8 +46,8 @@ impl Facts for Replicas {
         0
     }
 
-    fn count(&self, who: Who, state: Option<NodeState>) -> u64 {
-        let nodes = self.nodes.iter().filter(|_| who == Who::Control);
+    fn count(&self, who: NodeGroup, state: Option<NodeState>) -> u64 {
+        let nodes = self.nodes.iter().filter(|_| who == NodeGroup::Control);
         nodes.filter(|node| state.is_none_or(|state| is(node.replica.status(), state))).count() as u64
     }
 

@@ -9,7 +9,7 @@ use switchyard_consensus::{
     Alarm, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Named as _, Outbox, Protocol as _, Request,
     RequestId, Response, Role, Status,
 };
-use switchyard_trace::predicate::Happening;
+use switchyard_trace::predicate::EventCategory;
 
 type Replica = AnyReplica<u8, Register>;
 
@@ -139,9 +139,9 @@ impl Replicas {
         }
         let became = |role| now.role == role && (before.role, before.term) != (role, now.term);
         let happenings = [
-            (became(Role::Candidate), Happening::Election),
-            (became(Role::Leader), Happening::LeaderChange),
-            (decides && now.commit > before.commit, Happening::Commit),
+            (became(Role::Candidate), EventCategory::Election),
+            (became(Role::Leader), EventCategory::LeaderChange),
+            (decides && now.commit > before.commit, EventCategory::Commit),
         ];
         for (_, happening) in happenings.into_iter().filter(|(happened, _)| *happened) {
             self.happened = self.happened.and(happening.into());
@@ -153,6 +153,6 @@ impl Replicas {
 
     fn breach(&mut self, promise: Guarantee, id: ReplicaId) {
         self.broken.get_or_insert((promise, id));
-        self.happened = self.happened.and(Happening::Violation.into());
+        self.happened = self.happened.and(EventCategory::Violation.into());
     }
 }

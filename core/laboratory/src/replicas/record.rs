@@ -8,7 +8,7 @@ use crate::setting::{causes, describe_replica, describe_term, joined};
 use std::sync::Arc;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status};
-use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
+use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Text, ViolatedProperty, text};
 use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
 
 #[derive(Clone, Debug)]
@@ -50,9 +50,9 @@ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[S
         }
         recorder.take_in(&mut replicas);
         if let Some((promise, id)) = replicas.broken {
-            recorder.mark(id, promise.breach(), Tone::Bad);
+            recorder.mark(id, promise.breach(), Severity::Bad);
             // The history shows a stale read by itself.
-            let broken = Broken { promise: promise.key(), at, text: promise.headline(Some(&name(id))) };
+            let broken = ViolatedProperty { promise: promise.key(), at, text: promise.headline(Some(&name(id))) };
             recorder.recording.broken = (promise != Guarantee::Linearizability).then_some(broken);
             break;
         }
@@ -102,13 +102,13 @@ impl Recorder<'_> {
                     (self.recording.messages[serial].arrived, self.cause) = (Some(at), Some(serial))
                 }
                 Event::Changed(id, before, now, _) => self.changed(id, before, now),
-                Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Tone::Fault),
+                Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Severity::Fault),
                 Event::WriteCalled(id, value) => {
-                    self.mark(id, text!("write {value}", "写入 {value}"), Tone::Plain);
+                    self.mark(id, text!("write {value}", "写入 {value}"), Severity::Plain);
                     self.call(id, RequestId(0), "write", Action::Write(Value::Int(value.into())));
                 }
                 Event::ReadCalled(id, request) => {
-                    self.mark(id, text!("read", "读取"), Tone::Plain);
+                    self.mark(id, text!("read", "读取"), Severity::Plain);
                     self.call(id, request, "read", Action::Read);
                 }
                 Event::WriteAnswered(value) => {
@@ -118,7 +118,7 @@ impl Recorder<'_> {
                 Event::ReadAnswered(request, value) => {
                     let outcome = value.map_or(Outcome::Failed, |value| Outcome::Ok(Value::Int(value.into())));
                     if let Some((id, value)) = self.answer(|asked, _| asked == request, outcome).zip(value) {
-                        self.mark(id, text!("answers {value}", "答复 {value}"), Tone::Plain);
+                        self.mark(id, text!("answers {value}", "答复 {value}"), Severity::Plain);
                     }
                 }
             }
@@ -129,18 +129,20 @@ impl Recorder<'_> {
         let Text { en, zh } = describe_term(self.control, now.term);
         match now.role {
             role if (role, now.term) == (before.role, before.term) => {}
-            Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Tone::Good),
-            Role::Candidate => self.mark(id, text!("campaigns, {en}", "竞选，{zh}"), Tone::Plain),
-            Role::Follower if before.role == Role::Leader => self.mark(id, text!("steps down", "卸任"), Tone::Plain),
+            Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Severity::Good),
+            Role::Candidate => self.mark(id, text!("campaigns, {en}", "竞选，{zh}"), Severity::Plain),
+            Role::Follower if before.role == Role::Leader => {
+                self.mark(id, text!("steps down", "卸任"), Severity::Plain)
+            }
             Role::Follower | Role::PreCandidate => {}
         }
         let commit = now.commit;
         if commit > before.commit {
-            self.mark(id, text!("commits entry {commit}", "提交条目 {commit}"), Tone::Good);
+            self.mark(id, text!("commits entry {commit}", "提交条目 {commit}"), Severity::Good);
         }
     }
 
-    fn mark(&mut self, id: ReplicaId, text: Text, tone: Tone) {
+    fn mark(&mut self, id: ReplicaId, text: Text, tone: Severity) {
         self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone });
         self.recording.causes.push(self.cause);
     }

@@ -4,7 +4,7 @@ use crate::setting::{describe_replica, joined};
 use switchyard_base::clock::Time;
 use switchyard_consensus::{ControlPolicy, ReplicaView, Term};
 use switchyard_diagram::{Text, text};
-use switchyard_scenario::{Impair, Input, Scenario, Slow, Step, Way};
+use switchyard_scenario::{DirectedLink, Impair, Input, Scenario, Slow, Step};
 use switchyard_trace::predicate::{Facts as _, NodeState};
 use switchyard_world::view::ControlView;
 use switchyard_world::world::World;
@@ -58,7 +58,7 @@ pub(super) fn describe(step: &Step) -> Text {
         Input::Drift { node, rate } => {
             text!("The clock of {node} runs at {rate}×.", "{node} 的时钟以 {rate} 倍速运行。")
         }
-        Input::Cut(Way { from, to }) => text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。"),
+        Input::Cut(DirectedLink { from, to }) => text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。"),
         Input::Impair(Impair { from, to, loss: 1.0.., .. }) => {
             text!("Messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
         }

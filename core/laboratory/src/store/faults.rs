@@ -5,7 +5,7 @@ use super::network::Link;
 use super::sim::{Event, Sim};
 use crate::timed::USUAL;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_diagram::{Text, Tone, text};
+use switchyard_diagram::{Severity, Text, text};
 use switchyard_scenario::{ALL, LEADER};
 
 impl Sim<'_> {
@@ -18,7 +18,7 @@ impl Sim<'_> {
             for other in 0..sim.names.len() {
                 (sim.links[lane][other].is_cut, sim.links[other][lane].is_cut) = (true, true);
             }
-            sim.mark(lane, Tone::Fault, || text!("is cut off", "被隔离"));
+            sim.mark(lane, Severity::Fault, || text!("is cut off", "被隔离"));
         });
         if let Some(groups) = &step.partition {
             self.partition(groups);
@@ -41,7 +41,7 @@ impl Sim<'_> {
             let counts: Vec<_> = self.links.iter().map(impaired).collect();
             let most = counts.iter().copied().fold(1, usize::max);
             for lane in (0..counts.len()).filter(|lane| counts[*lane] == most) {
-                self.mark(lane, Tone::Plain, || text!("has its links back", "链路恢复"));
+                self.mark(lane, Severity::Plain, || text!("has its links back", "链路恢复"));
             }
             self.heal();
         }
@@ -56,10 +56,10 @@ impl Sim<'_> {
     /// Ends the span of a lane's crash or pause.
     pub fn end_outage(&mut self, lane: usize) {
         if let Some(since) = self.lanes[lane].down.take() {
-            self.span(lane, since..self.now, Tone::Fault, || text!("down", "宕机"));
+            self.span(lane, since..self.now, Severity::Fault, || text!("down", "宕机"));
         }
         if let Some(since) = self.lanes[lane].paused.take() {
-            self.span(lane, since..self.now, Tone::Fault, || text!("paused", "暂停"));
+            self.span(lane, since..self.now, Severity::Fault, || text!("paused", "暂停"));
         }
     }
 
@@ -82,7 +82,7 @@ impl Sim<'_> {
         self.end_outage(lane);
         self.lanes[lane].down = Some(self.now);
         self.lanes[lane].deferred.clear();
-        self.mark(lane, Tone::Fault, || text!("crashes", "崩溃"));
+        self.mark(lane, Severity::Fault, || text!("crashes", "崩溃"));
         self.work += self.agenda.len() as u64 / 16;
         self.agenda.crash(lane, |event| matches!(event, Event::Step(_) | Event::Deliver { .. }));
         self.disconnect(lane);
@@ -98,7 +98,7 @@ impl Sim<'_> {
             return;
         }
         self.end_outage(lane);
-        self.mark(lane, Tone::Plain, || text!("restarts", "重启"));
+        self.mark(lane, Severity::Plain, || text!("restarts", "重启"));
         match lane.checked_sub(self.first_node()) {
             None => {
                 self.agenda.push(self.now.max(Time(self.store.clients.start.0)), USUAL, lane, Event::Start);
@@ -112,7 +112,7 @@ impl Sim<'_> {
     fn pause(&mut self, lane: usize) {
         if self.lanes[lane].down.or(self.lanes[lane].paused).is_none() {
             self.lanes[lane].paused = Some(self.now);
-            self.mark(lane, Tone::Fault, || text!("pauses", "暂停"));
+            self.mark(lane, Severity::Fault, || text!("pauses", "暂停"));
         }
     }
 
@@ -121,7 +121,7 @@ impl Sim<'_> {
             return;
         }
         self.end_outage(lane);
-        self.mark(lane, Tone::Plain, || text!("wakes", "恢复运行"));
+        self.mark(lane, Severity::Plain, || text!("wakes", "恢复运行"));
         std::mem::take(&mut self.lanes[lane].deferred).into_iter().for_each(|event| self.handle(lane, event));
         if lane < self.first_node() {
             self.call_scripted(lane);
@@ -136,7 +136,7 @@ impl Sim<'_> {
             others.iter().for_each(|other| self.links[lane][*other].is_cut = true);
             let names: Vec<_> = others.iter().map(|other| self.names[*other].as_str()).collect();
             let (en, zh) = (names.join(", "), names.join("、"));
-            self.mark(lane, Tone::Fault, || text!("is cut off from {en}", "与 {zh} 断开"));
+            self.mark(lane, Severity::Fault, || text!("is cut off from {en}", "与 {zh} 断开"));
         }
     }
 
@@ -149,7 +149,7 @@ impl Sim<'_> {
                 (link.is_cut, link.slow) = (link.is_cut || by.is_none(), by.unwrap_or(link.slow));
             }
             if receivers != [from] {
-                self.mark(from, Tone::Fault, || words.clone());
+                self.mark(from, Severity::Fault, || words.clone());
             }
         }
     }

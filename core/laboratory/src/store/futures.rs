@@ -6,7 +6,7 @@ use super::Store;
 use super::sim::Sim;
 use switchyard_base::clock::Time;
 use switchyard_base::rng::Rng;
-use switchyard_diagram::{Chance, Tone};
+use switchyard_diagram::{Chance, Severity};
 
 /// The moments are the start and the ends of so many equal intervals.
 const INTERVALS: u64 = 20;
@@ -33,7 +33,7 @@ impl Store {
             let mut causes: Vec<_> = std::iter::from_fn(|| sentences.next_if(|it| it.0 < at.0 as i64)).collect();
             // Faults and breaches are kept before plain events, and later events before earlier ones.
             while causes.len() > CAUSES_MAX {
-                causes.remove(causes.iter().position(|(_, tone, _)| *tone == Tone::Plain).unwrap_or(0));
+                causes.remove(causes.iter().position(|(_, tone, _)| *tone == Severity::Plain).unwrap_or(0));
             }
             let causes = causes.into_iter().map(|(.., words)| words).collect();
             let (mut chance, mut spent) = (Chance { at: at.0 as i64, hits: 0, samples: 0, causes }, 0);

@@ -5,8 +5,8 @@
 
 use super::machine::{Command, Machine};
 use super::network::Packet;
-use super::serve::Asked;
-use super::sim::{Dice, Event, Sim};
+use super::serve::AcceptedCall;
+use super::sim::{DrawPurpose, Event, Sim};
 use super::{Store, Style};
 use crate::timed::USUAL;
 use std::collections::{BTreeMap, VecDeque};
@@ -17,7 +17,7 @@ use switchyard_consensus::{
     Alarm, AnyMessage, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Membership, Named as _, Outbox, Plan,
     Protocol, ReplicaSet, Request, Role, Term,
 };
-use switchyard_diagram::{Tone, text};
+use switchyard_diagram::{Severity, text};
 
 /// What the log holds.
 #[derive(Debug, PartialEq, Eq, Hash)]
@@ -44,7 +44,7 @@ pub(super) struct Node {
     /// The last term in which it became the leader.
     led_term: Option<Term>,
     /// The calls that it has to answer, by their tickets.
-    pub asked: BTreeMap<u64, Asked>,
+    pub asked: BTreeMap<u64, AcceptedCall>,
 }
 
 impl Node {
@@ -175,7 +175,7 @@ impl Sim<'_> {
         for effect in &effects {
             match *effect {
                 Effect::SetTimer { timer, min, max } => {
-                    let rng = self.dice(Dice::Timer, lane);
+                    let rng = self.dice(DrawPurpose::Timer, lane);
                     self.agenda.set_timer(self.now, (lane, timer), [min, max], rng, Event::Timer);
                 }
                 Effect::CancelTimer(timer) => self.agenda.cancel_timer(lane, timer),
@@ -212,7 +212,7 @@ impl Sim<'_> {
                 }
                 Effect::Lead { term } => {
                     self.node_mut(lane).led_term = Some(term);
-                    self.mark(lane, Tone::Good, || text!("leads", "成为领导者"));
+                    self.mark(lane, Severity::Good, || text!("leads", "成为领导者"));
                     self.start_leading(lane);
                 }
                 Effect::Restore { index, state } => {

@@ -12,7 +12,7 @@ use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_diagram::{Text, text};
-use switchyard_scenario::{ALL, All, LEADER, Way};
+use switchyard_scenario::{ALL, All, DirectedLink, LEADER};
 
 /// The most events in a storyboard: the last ones.
 const STORYBOARD_MAX: usize = 40;
@@ -131,7 +131,7 @@ impl Store {
             0 => [Step { crash: Some(victim), ..step() }, Step { restart: back, ..step() }],
             1 => [Step { pause: Some(victim), ..step() }, Step { resume: back, ..step() }],
             2 => [Step { isolate: Some(victim), ..step() }, heal],
-            3 => [Step { cut: Some(Way { from: pick(rng, lanes), to: node }), ..step() }, heal],
+            3 => [Step { cut: Some(DirectedLink { from: pick(rng, lanes), to: node }), ..step() }, heal],
             4 => [Step { slow: Some(Slow { from: pick(rng, lanes), to: node, by }), ..step() }, heal],
             _ => {
                 // In half of the partitions the clients hear both sides. The first name and the last are apart, so

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Sort as _;
-use switchyard_diagram::{Broken, Mark, Message, Span, Text, Tone, text};
+use switchyard_diagram::{Mark, Message, Severity, Span, Text, ViolatedProperty, text};
 use switchyard_history::{Access, Action, History, Model, Operation, Outcome, Place, Value};
 
 /// A recording keeps the first so many messages, marks and spans.
@@ -32,7 +32,7 @@ pub(super) struct Journal {
     pub marks: Vec<Mark>,
     pub spans: Vec<Span>,
     /// The first violation of each safety property.
-    pub broken: Vec<Broken>,
+    pub broken: Vec<ViolatedProperty>,
     pub timeouts: usize,
     /// By key and value, the place of each write in the store's order.
     pub ranks: BTreeMap<(String, u32), (u64, usize)>,
@@ -76,19 +76,19 @@ impl Sim<'_> {
         if outcome == Outcome::Unknown {
             let client = entry.client;
             self.journal.timeouts += 1;
-            self.mark(client, Tone::Fault, || text!("times out", "等待超时"));
+            self.mark(client, Severity::Fault, || text!("times out", "等待超时"));
         } else {
             (entry.outcome, entry.answered) = (outcome, Some(self.now.0 as i64));
         }
     }
 
-    pub fn mark(&mut self, lane: usize, tone: Tone, words: impl FnOnce() -> Text) {
+    pub fn mark(&mut self, lane: usize, tone: Severity, words: impl FnOnce() -> Text) {
         if self.journal.detail == Detail::Drawn && self.journal.marks.len() < DRAWN_MAX {
             self.journal.marks.push(Mark { lane, at: self.now.0 as i64, text: words(), tone });
         }
     }
 
-    pub fn span(&mut self, lane: usize, during: Range<Time>, tone: Tone, words: impl FnOnce() -> Text) {
+    pub fn span(&mut self, lane: usize, during: Range<Time>, tone: Severity, words: impl FnOnce() -> Text) {
         if self.journal.detail == Detail::Drawn && self.journal.spans.len() < DRAWN_MAX {
             let (from, to) = (during.start.0 as i64, during.end.0 as i64);
             self.journal.spans.push(Span { lane, from, to, text: words(), tone });
@@ -97,7 +97,7 @@ impl Sim<'_> {
 
     pub fn breach(&mut self, promise: &'static str, text: Text) {
         if self.journal.broken.iter().all(|broken| broken.promise != promise) {
-            self.journal.broken.push(Broken { promise, at: self.now.0 as i64, text });
+            self.journal.broken.push(ViolatedProperty { promise, at: self.now.0 as i64, text });
         }
     }
 
@@ -115,18 +115,18 @@ impl Sim<'_> {
     }
 
     /// Calls, answers and marks as sentences in the order of time, each with its moment and how it stands out.
-    pub fn sentences(&self) -> Vec<(i64, Tone, Text)> {
+    pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
         let (mut calls, mut answers) = (Vec::new(), Vec::new());
         let entries = self.journal.entries.iter().filter(|it| !matches!(it.action, Action::Acquire | Action::Release));
         for entry in entries {
             let (name, what) = (&self.names[entry.client], asked(entry));
-            calls.push((entry.called, Tone::Plain, text!("{name} calls {what}", "{name} 发起 {what}")));
+            calls.push((entry.called, Severity::Plain, text!("{name} calls {what}", "{name} 发起 {what}")));
             let words = match &entry.outcome {
                 Outcome::Ok(Value::Nil) => text!("{name}'s {what} is answered", "{name} 的 {what} 得到应答"),
                 Outcome::Ok(value) => text!("{name}'s {what} returns {value}", "{name} 的 {what} 返回 {value}"),
                 Outcome::Failed | Outcome::Unknown => text!("{name}'s {what} is refused", "{name} 的 {what} 被拒绝"),
             };
-            answers.extend(entry.answered.map(|at| (at, Tone::Plain, words)));
+            answers.extend(entry.answered.map(|at| (at, Severity::Plain, words)));
         }
         let marks = self.journal.marks.iter().map(|mark| {
             let (name, Text { en, zh }) = (&self.names[mark.lane], &mark.text);
@@ -134,7 +134,7 @@ impl Sim<'_> {
         });
         let mut all: Vec<_> = marks.chain(answers).chain(calls).collect();
         all.order_by_key(|(at, ..)| *at);
-        let timed = |(at, tone, Text { en, zh }): (i64, Tone, Text)| {
+        let timed = |(at, tone, Text { en, zh }): (i64, Severity, Text)| {
             let time = Duration((at as u64 + 50) / 100 * 100);
             (at, tone, text!("At {time}, {en}.", "{time} 时，{zh}。"))
         };

@@ -14,11 +14,11 @@ use super::Kind;
 use super::call::Call;
 use super::machine::{Command, Item, Reply, int};
 use super::network::Packet;
-use super::recipe::{Cue, Phase};
+use super::recipe::{ClientTimer, Phase};
 use super::sim::{Event, Sim};
 use crate::timed::USUAL;
 use switchyard_base::clock::Duration;
-use switchyard_diagram::{Tone, text};
+use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
 
 /// The keys of the safety properties that are checked here.
@@ -58,7 +58,7 @@ impl Sim<'_> {
             (Command::Open(_), Some(_)) => {
                 member.lease = call.began + ttl;
                 let name = member.name();
-                self.after(Duration(ttl.0 / 3), client, Event::Cue(Cue::Renew, session));
+                self.after(Duration(ttl.0 / 3), client, Event::Cue(ClientTimer::Renew, session));
                 self.call(client, Command::Create { name, value: session.client.into(), owner: Some(session) });
             }
             (Command::List(_), Some(reply)) => self.on_line(client, &reply.items),
@@ -66,28 +66,28 @@ impl Sim<'_> {
         }
     }
 
-    pub fn on_line_cue(&mut self, client: usize, cue: Cue) {
+    pub fn on_line_cue(&mut self, client: usize, cue: ClientTimer) {
         let member = &self.members[client];
         let (session, lease, token) = (member.session, member.lease, member.value);
         match (cue, member.phase) {
-            (Cue::Renew, Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing) => {
-                self.after(Duration(self.recipe().ttl.0 / 3), client, Event::Cue(Cue::Renew, session));
+            (ClientTimer::Renew, Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing) => {
+                self.after(Duration(self.recipe().ttl.0 / 3), client, Event::Cue(ClientTimer::Renew, session));
                 self.call(client, Command::Renew(session));
             }
-            (Cue::Lapse, Phase::Holding) if self.now < lease => {
+            (ClientTimer::Lapse, Phase::Holding) if self.now < lease => {
                 self.agenda.push(lease, USUAL, client, Event::Cue(cue, session));
             }
-            (Cue::Lapse, Phase::Holding) => self.lose_lease(client),
-            (Cue::Worked, Phase::Holding) if self.recipe().kind == Kind::Lock => {
+            (ClientTimer::Lapse, Phase::Holding) => self.lose_lease(client),
+            (ClientTimer::Worked, Phase::Holding) if self.recipe().kind == Kind::Lock => {
                 self.value += 1;
                 self.open_op(client, "write", "file", Action::Write(int(self.value)));
                 self.members[client].phase = Phase::Writing;
                 let op = self.journal.entries.len() - 1;
-                self.after(self.store.clients.timeout, client, Event::Cue(Cue::Unanswered(op), session));
+                self.after(self.store.clients.timeout, client, Event::Cue(ClientTimer::Unanswered(op), session));
                 self.send(client, self.names.len() - 1, Packet::Use { op, token: token.into() });
             }
-            (Cue::Worked, Phase::Holding) => self.leave(client),
-            (Cue::Unanswered(op), _) => self.on_used(client, op, None),
+            (ClientTimer::Worked, Phase::Holding) => self.leave(client),
+            (ClientTimer::Unanswered(op), _) => self.on_used(client, op, None),
             _ => {}
         }
     }
@@ -98,9 +98,9 @@ impl Sim<'_> {
         let newer = self.journal.newest_writer.filter(|(highest, _)| *highest > token);
         if !is_taken {
             self.journal.refused += 1;
-            self.mark(lane, Tone::Good, || text!("refuses token {token} of {name}", "拒绝 {name} 的令牌 {token}"));
+            self.mark(lane, Severity::Good, || text!("refuses token {token} of {name}", "拒绝 {name} 的令牌 {token}"));
         } else if let Some((highest, other)) = newer {
-            self.mark(lane, Tone::Bad, || {
+            self.mark(lane, Severity::Bad, || {
                 text!("takes the old token {token} of {name}", "接受了 {name} 的旧令牌 {token}")
             });
             let other = &self.names[other];
@@ -111,7 +111,7 @@ impl Sim<'_> {
             self.breach(FENCING, words);
         } else {
             self.journal.newest_writer = Some((token, client));
-            self.mark(lane, Tone::Plain, || text!("takes token {token} of {name}", "接受 {name} 的令牌 {token}"));
+            self.mark(lane, Severity::Plain, || text!("takes token {token} of {name}", "接受 {name} 的令牌 {token}"));
         }
         self.send(lane, client, Packet::Used { op, is_taken });
     }
@@ -130,7 +130,7 @@ impl Sim<'_> {
         let (kind, member) = (self.recipe().kind, &self.members[client]);
         if matches!(member.phase, Phase::Holding | Phase::Writing) {
             let (token, end) = (member.value, if self.steps_down() { member.lease.min(self.now) } else { self.now });
-            self.span(client, member.since..end, Tone::Good, || match kind {
+            self.span(client, member.since..end, Severity::Good, || match kind {
                 Kind::Election => text!("leader", "领导者"),
                 Kind::Semaphore => text!("has a permit", "持有许可"),
                 _ => text!("has token {token}", "持有令牌 {token}"),
@@ -170,9 +170,9 @@ impl Sim<'_> {
         let (session, lease) = (member.session, member.lease);
         self.close_op(client, Outcome::Ok(int(token)));
         self.journal.grants += 1;
-        self.after(self.recipe().hold, client, Event::Cue(Cue::Worked, session));
+        self.after(self.recipe().hold, client, Event::Cue(ClientTimer::Worked, session));
         if self.steps_down() {
-            self.agenda.push(lease, USUAL, client, Event::Cue(Cue::Lapse, session));
+            self.agenda.push(lease, USUAL, client, Event::Cue(ClientTimer::Lapse, session));
         }
         // A lock's holder does not step down, so it is expected to overlap with the next once its lease is over.
         let ends_with_lease = self.steps_down() || kind == Kind::Lock;
@@ -182,14 +182,14 @@ impl Sim<'_> {
         let names: Vec<_> = holders.map(|(_, name)| name.as_str()).collect();
         let (count, en, zh) = (names.len(), names.join(" and "), names.join("、"));
         self.journal.holders_max = self.journal.holders_max.max(count);
-        let tone = if count > self.permits() { Tone::Bad } else { Tone::Good };
+        let tone = if count > self.permits() { Severity::Bad } else { Severity::Good };
         self.mark(client, tone, || match kind {
             Kind::Election => text!("is elected", "当选"),
             Kind::Semaphore => text!("gets a permit", "获得许可"),
             _ => text!("gets the lock with token {token}", "获得锁，令牌为 {token}"),
         });
         match kind {
-            _ if tone == Tone::Good => {}
+            _ if tone == Severity::Good => {}
             Kind::Election => {
                 self.breach(ONE_LEADER, text!("{en} lead at the same time.", "{zh} 同时自认为是领导者。"))
             }
@@ -207,7 +207,7 @@ impl Sim<'_> {
         self.open_op(client, "release", self.line_key(), Action::Release);
         let session = self.members[client].session;
         if self.recipe().releases_any() {
-            self.mark(client, Tone::Plain, || {
+            self.mark(client, Severity::Plain, || {
                 text!("releases the lock, without checking its owner", "不核对持有者就释放锁")
             });
             return self.call(client, Command::Unlock(session));
@@ -217,7 +217,7 @@ impl Sim<'_> {
 
     fn lose_lease(&mut self, client: usize) {
         self.end_holding(client);
-        self.mark(client, Tone::Fault, || text!("considers its lease lost", "认定租约已失效"));
+        self.mark(client, Severity::Fault, || text!("considers its lease lost", "认定租约已失效"));
         self.close_op(client, Outcome::Failed);
         self.rest(client);
     }

@@ -4,7 +4,7 @@ use super::call::Need;
 use super::host::Message;
 use super::machine::{Command, Reply};
 use super::quorum::Version;
-use super::sim::{Dice, Event, Sim};
+use super::sim::{DrawPurpose, Event, Sim};
 use crate::timed::USUAL;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::Settings as _;
@@ -112,7 +112,7 @@ impl Sim<'_> {
     pub fn send(&mut self, from: usize, to: usize, packet: Packet) {
         let is_ordered = matches!(packet, Packet::Peer { .. })
             && self.plan.params().is_some_and(|params| params.abilities().ordered_links);
-        let latency = self.latency.sample(&mut self.dice(Dice::Latency, from << 8 | to));
+        let latency = self.latency.sample(&mut self.dice(DrawPurpose::Latency, from << 8 | to));
         let link = &mut self.links[from][to];
         if link.is_cut && is_ordered {
             return link.backlog.push(packet);

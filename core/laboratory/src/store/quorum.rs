@@ -12,7 +12,7 @@ use super::{Quorum, Store, Versions};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
-use switchyard_diagram::{Text, Tone, text};
+use switchyard_diagram::{Severity, Text, text};
 use switchyard_history::store::version_vector::Clock;
 use switchyard_history::{Outcome, Value};
 
@@ -155,7 +155,7 @@ impl<'a> Sim<'a> {
         self.work += (kept.len() + versions.len()) as u64;
         if merge(kept, versions, rule) {
             let (value, home) = (shown(kept), home.map(|home| self.names[home].clone()));
-            self.mark(lane, Tone::Plain, || match home {
+            self.mark(lane, Severity::Plain, || match home {
                 Some(home) => text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}"),
                 None => stores(key, &value),
             });

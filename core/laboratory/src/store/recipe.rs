@@ -10,12 +10,12 @@ use super::sim::{Event, Sim};
 use super::{Kind, Recipe};
 use crate::timed::USUAL;
 use switchyard_base::clock::Time;
-use switchyard_diagram::{Tone, text};
+use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
 
 /// A timer of a client. One of a session that has ended is ignored.
 #[derive(Clone, Copy)]
-pub(super) enum Cue {
+pub(super) enum ClientTimer {
     Begin,
     /// The wait that began at this moment is over.
     Look(Time),
@@ -88,7 +88,7 @@ impl<'a> Sim<'a> {
         let session = member.session;
         self.members[client].phase = if is_done { Phase::Done } else { Phase::Resting };
         if !is_done {
-            self.agenda.push(self.after_thinking(client), USUAL, client, Event::Cue(Cue::Begin, session));
+            self.agenda.push(self.after_thinking(client), USUAL, client, Event::Cue(ClientTimer::Begin, session));
         }
     }
 
@@ -103,13 +103,13 @@ impl<'a> Sim<'a> {
         (member.phase, member.op) = (Phase::Resting, None);
     }
 
-    pub fn on_cue(&mut self, client: usize, cue: Cue, session: Session) {
+    pub fn on_cue(&mut self, client: usize, cue: ClientTimer, session: Session) {
         let member = &self.members[client];
         match (cue, member.phase) {
             _ if member.session != session => {}
-            (Cue::Begin, Phase::Resting) => self.begin_recipe(client),
-            (Cue::Look(since), Phase::Waiting(waiting)) if since == waiting => self.look(client),
-            (Cue::Begin | Cue::Look(_), _) => {}
+            (ClientTimer::Begin, Phase::Resting) => self.begin_recipe(client),
+            (ClientTimer::Look(since), Phase::Waiting(waiting)) if since == waiting => self.look(client),
+            (ClientTimer::Begin | ClientTimer::Look(_), _) => {}
             _ => self.on_line_cue(client, cue),
         }
     }
@@ -169,7 +169,7 @@ impl<'a> Sim<'a> {
             return self.look(client);
         }
         self.members[client].phase = Phase::Waiting(self.now);
-        self.after(self.recipe().ttl, client, Event::Cue(Cue::Look(self.now), self.members[client].session));
+        self.after(self.recipe().ttl, client, Event::Cue(ClientTimer::Look(self.now), self.members[client].session));
     }
 
     pub fn open_op(&mut self, client: usize, name: &'static str, key: &str, action: Action) {
@@ -190,7 +190,7 @@ impl<'a> Sim<'a> {
         match self.recipe().kind {
             Kind::Lock | Kind::Election | Kind::Semaphore => self.join_line(client),
             Kind::Barrier => {
-                self.mark(client, Tone::Plain, || text!("arrives at barrier {round}", "到达第 {round} 道屏障"));
+                self.mark(client, Severity::Plain, || text!("arrives at barrier {round}", "到达第 {round} 道屏障"));
                 self.journal.arrived.insert((round, client));
                 self.call(client, Command::Create { name, value: 0, owner: None });
             }
@@ -218,8 +218,8 @@ impl<'a> Sim<'a> {
         if items.len() < round as usize * self.clients.len() {
             return self.wait(client);
         }
-        self.span(client, since..self.now, Tone::Plain, || text!("waits", "等待"));
-        self.mark(client, Tone::Good, || text!("passes barrier {round}", "通过第 {round} 道屏障"));
+        self.span(client, since..self.now, Severity::Plain, || text!("waits", "等待"));
+        self.mark(client, Severity::Good, || text!("passes barrier {round}", "通过第 {round} 道屏障"));
         self.journal.grants += 1;
         if let Some(late) = (0..self.clients.len()).find(|other| !self.journal.arrived.contains(&(round, *other))) {
             let (name, late) = (&self.names[client], &self.names[late]);
@@ -238,7 +238,7 @@ impl<'a> Sim<'a> {
         let value = reply.items.first().map_or(0, |item| item.value);
         self.close_op(client, Outcome::Ok(int(value)));
         if std::mem::replace(&mut self.members[client].value, value) != value {
-            self.mark(client, Tone::Good, || text!("uses version {value}", "改用第 {value} 版配置"));
+            self.mark(client, Severity::Good, || text!("uses version {value}", "改用第 {value} 版配置"));
         }
         if value >= self.recipe().rounds { self.rest(client) } else { self.wait(client) }
     }

@@ -10,7 +10,7 @@ use super::{Kind, Level, Versions};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_base::order::Sort as _;
-use switchyard_diagram::{Broken, Recording, Scale, Text, text};
+use switchyard_diagram::{Recording, Scale, Text, ViolatedProperty, text};
 use switchyard_history::{Access, Action, Consistency, Operation, Question, Value, Work, staleness};
 
 impl Sim<'_> {
@@ -114,7 +114,7 @@ impl Sim<'_> {
     }
 
     /// The first violation that the verdict on the history does not show.
-    fn unshown_breach(&self) -> Option<Broken> {
+    fn unshown_breach(&self) -> Option<ViolatedProperty> {
         let (is_shown, promised) = (self.shows_failure(self.question(WORK)), self.store.promised());
         let noted = self.journal.broken.iter().find(|broken| broken.promise != FENCING || !is_shown);
         if noted.is_some() || is_shown || !self.members.is_empty() || !self.holds(Condition::Not(promised)) {
@@ -125,7 +125,7 @@ impl Sim<'_> {
             Level::Eventual => ("eventual", differ()),
             _ => ("session", text!("In the store's own order of writes, {en}.", "按存储自身的写入顺序，{zh}。")),
         };
-        Some(Broken { promise, at: self.now.0 as i64, text })
+        Some(ViolatedProperty { promise, at: self.now.0 as i64, text })
     }
 
     fn facts(&self) -> Vec<Text> {

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_scenario::is_default;
-use switchyard_scenario::{All, Way};
+use switchyard_scenario::{All, DirectedLink};
 
 /// One operation or one fault: `{at: 1s, client: A, write: {x: 1}}`, `{at: 2s, crash: n1}`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -54,7 +54,7 @@ pub struct Step {
     pub isolate: Option<String>,
     /// Cuts a link, one way.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub cut: Option<Way>,
+    pub cut: Option<DirectedLink>,
     /// Delays a link, one way.
     #[serde(default, skip_serializing_if = "is_default")]
     pub slow: Option<Slow>,

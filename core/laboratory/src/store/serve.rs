@@ -12,11 +12,11 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::{
     self as consensus, Index, Plan, Protocol as _, Reads, Request, RequestId, Response, Settings as _, Stamp,
 };
-use switchyard_diagram::{Tone, text};
+use switchyard_diagram::{Severity, text};
 
 /// A call that a node has taken.
 #[derive(Clone)]
-pub(super) struct Asked {
+pub(super) struct AcceptedCall {
     client: usize,
     is_idle: bool,
     /// The key of a read.
@@ -33,7 +33,7 @@ impl Sim<'_> {
             Need::Leader => (self.plan == Plan::None).then_some((Index::ZERO, 0, Time::ZERO)),
         };
         let is_read = key.is_some();
-        self.node_mut(lane).asked.insert(ticket, Asked { client, is_idle: command.is_idle(), key, ready });
+        self.node_mut(lane).asked.insert(ticket, AcceptedCall { client, is_idle: command.is_idle(), key, ready });
         if !is_read {
             self.propose(lane, ticket, command);
         } else if ready.is_some() {
@@ -55,7 +55,7 @@ impl Sim<'_> {
             Response::Refused { id, .. } => (id.0, None),
             Response::Proposed { .. } | Response::Transferring { .. } => return,
         };
-        if let Some(Asked { client, is_idle, .. }) = self.node_mut(lane).asked.remove(&ticket) {
+        if let Some(AcceptedCall { client, is_idle, .. }) = self.node_mut(lane).asked.remove(&ticket) {
             self.send(lane, client, Packet::NotLeader { ticket, leader, is_idle });
         }
     }
@@ -87,13 +87,13 @@ impl Sim<'_> {
             Command::Data(op) if reply.succeeded => {
                 for (key, value) in op.writes() {
                     self.journal.ranks.insert((key.clone(), value), (index.0, 0));
-                    self.mark(lane, Tone::Plain, || stores(key, &int(value)));
+                    self.mark(lane, Severity::Plain, || stores(key, &int(value)));
                 }
             }
             Command::Open(session) | Command::Renew(session) if self.leads(lane) => self.watch_lease(lane, *session),
             Command::Expire(session, _) if reply.succeeded && self.leads(lane) => {
                 let client = self.names[usize::from(session.client)].clone();
-                self.mark(lane, Tone::Fault, || text!("ends the lease of {client}", "判定 {client} 的租约到期"));
+                self.mark(lane, Severity::Fault, || text!("ends the lease of {client}", "判定 {client} 的租约到期"));
             }
             _ => {}
         }
@@ -143,7 +143,7 @@ impl Sim<'_> {
     }
 
     fn reply(&mut self, lane: usize, ticket: u64, reply: Reply) {
-        if let Some(Asked { client, is_idle, .. }) = self.node_mut(lane).asked.remove(&ticket) {
+        if let Some(AcceptedCall { client, is_idle, .. }) = self.node_mut(lane).asked.remove(&ticket) {
             self.send(lane, client, Packet::Reply { ticket, reply, is_idle });
         }
     }

@@ -10,7 +10,7 @@ use super::journal::{Detail, Journal};
 use super::machine::Session;
 use super::network::{Link, Packet};
 use super::quorum::Quorums;
-use super::recipe::{Cue, Member};
+use super::recipe::{ClientTimer, Member};
 use super::workload::Client;
 use super::{Level, Store};
 use crate::timed::{EventQueue, USUAL};
@@ -57,12 +57,12 @@ pub(super) enum Event {
     Tick,
     /// A session has gone without renewal since the renewal with this number.
     Expire(Session, u64),
-    Cue(Cue, Session),
+    Cue(ClientTimer, Session),
 }
 
 /// What a draw decides; each has its own numbers.
 #[derive(Clone, Copy)]
-pub(super) enum Dice {
+pub(super) enum DrawPurpose {
     Latency,
     Timer,
     Think,
@@ -243,7 +243,7 @@ impl<'a> Sim<'a> {
     }
 
     /// The numbers for one decision about `place` in this millisecond.
-    pub fn dice(&self, dice: Dice, place: usize) -> Rng {
+    pub fn dice(&self, dice: DrawPurpose, place: usize) -> Rng {
         Rng::at(self.seed, [(dice as u64) << 32 | place as u64, self.now.0 / 1_000])
     }
 

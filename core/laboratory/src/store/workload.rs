@@ -4,7 +4,7 @@ use super::call::Need;
 use super::journal::Detail;
 use super::machine::{Command, Reply, int};
 use super::script::Op;
-use super::sim::{Dice, Event, Sim, call_rank};
+use super::sim::{DrawPurpose, Event, Sim, call_rank};
 use super::{Cas, Level, Step, Transaction};
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::Time;
@@ -44,7 +44,7 @@ impl Sim<'_> {
 
     /// The end of a think time. It is a whole millisecond, so that a shrunk script has short times.
     pub fn after_thinking(&self, client: usize) -> Time {
-        let end = self.now + self.think.sample(&mut self.dice(Dice::Think, client));
+        let end = self.now + self.think.sample(&mut self.dice(DrawPurpose::Think, client));
         Time((end.0 / 1_000 + 1) * 1_000)
     }
 
@@ -61,7 +61,7 @@ impl Sim<'_> {
             return;
         }
         self.undrawn -= 1;
-        let op = self.draw(client, &mut self.dice(Dice::Operation, client));
+        let op = self.draw(client, &mut self.dice(DrawPurpose::Operation, client));
         self.begin(client, Step::calling(self.now, &self.names[client], op));
     }
 
@@ -195,7 +195,7 @@ impl Sim<'_> {
     fn any_replica(&self, client: usize) -> usize {
         // The last node of primary-backup is the view service, which has no data.
         let replicas = (self.nodes.len() - usize::from(self.has_view_service())).max(1);
-        self.first_node() + self.dice(Dice::Replica, client).below(replicas as u64) as usize
+        self.first_node() + self.dice(DrawPurpose::Replica, client).below(replicas as u64) as usize
     }
 }
 

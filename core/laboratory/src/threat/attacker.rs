@@ -5,14 +5,14 @@
 
 use super::channel::record;
 use super::knowledge::Knowledge;
-use super::letter::{Body, Command, Credential, Letter, Refusal};
+use super::letter::{Body, Command, Credential, Refusal, SignedMessage};
 use super::script::ALL;
 use super::sim::{Event, Origin, Packet, Sim};
 use super::term::{Key, Nonce, Term};
 use super::{Action, Attack, Power};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_consensus::raft;
-use switchyard_diagram::{Text, Tone, text};
+use switchyard_diagram::{Severity, Text, text};
 
 /// Forged commands are numbered from here, above those of every client.
 const FORGED_SERIALS: u64 = 1_000_000;
@@ -39,13 +39,13 @@ pub(super) struct Intruder {
 
 pub(super) struct AttackStep {
     pub what: Text,
-    pub fate: Fate,
+    pub fate: AttackOutcome,
     /// What it sends under which name, and to which lane.
     forgery: Option<([usize; 2], Body)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(super) enum AttackOutcome {
     /// Nothing has come of it by the end.
     Open,
     Succeeded,
@@ -94,12 +94,12 @@ impl Sim<'_> {
                 let (lane, what) =
                     (self.lane(of), text!("erases entry {entry} of the log of {of}", "删除 {of} 日志的第 {entry} 条"));
                 let fate = match self.is_captured(lane) {
-                    true if self.node_mut(lane).log.erase(*entry as usize) => Fate::Succeeded,
-                    true => Fate::Lacking,
-                    false => Fate::Powerless,
+                    true if self.node_mut(lane).log.erase(*entry as usize) => AttackOutcome::Succeeded,
+                    true => AttackOutcome::Lacking,
+                    false => AttackOutcome::Powerless,
                 };
-                if fate == Fate::Succeeded {
-                    self.mark(self.attacker(), Tone::Fault, what.clone());
+                if fate == AttackOutcome::Succeeded {
+                    self.mark(self.attacker(), Severity::Fault, what.clone());
                 }
                 self.note(what, fate);
             }
@@ -122,9 +122,9 @@ impl Sim<'_> {
         if !is_taken && !is_handshake && self.intruder.ambushes.remove(&packet.from).is_some() {
             let client = self.name(packet.from);
             let fate = if self.can(Power::Read, ends) && self.can(Power::Drop, ends) {
-                Fate::Lacking
+                AttackOutcome::Lacking
             } else {
-                Fate::Powerless
+                AttackOutcome::Powerless
             };
             self.note(text!("alters a command of {client}", "篡改 {client} 的命令"), fate);
         }
@@ -144,14 +144,14 @@ impl Sim<'_> {
     }
 
     pub fn on_accepted(&mut self, deed: usize) {
-        self.intruder.deeds[deed].fate = Fate::Succeeded;
+        self.intruder.deeds[deed].fate = AttackOutcome::Succeeded;
     }
 
     /// False where the attacker goes on with a handshake.
     pub fn on_refused(&mut self, deed: usize, refusal: Refusal) -> bool {
         let AttackStep { fate, forgery, .. } = &mut self.intruder.deeds[deed];
         let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
-            *fate = Fate::Refused(refusal);
+            *fate = AttackOutcome::Refused(refusal);
             return true;
         };
         let key = Key::Ephemeral(self.agenda.fresh());
@@ -187,28 +187,29 @@ impl Sim<'_> {
             Term::Encrypted(key, plaintext) if self.intruder.knowledge.derives(key) => plaintext.items().pop()?,
             term => term,
         };
-        Body::of(&Letter::of(letter)?.content).cloned()
+        Body::of(&SignedMessage::of(letter)?.content).cloned()
     }
 
     fn replay(&mut self, from: usize) {
         let name = self.name(from);
         let Some(packet) = self.intruder.recorded.get(&from).cloned() else {
-            self.note(text!("replays a message of {name}", "重放 {name} 的消息"), Fate::Lacking);
+            self.note(text!("replays a message of {name}", "重放 {name} 的消息"), AttackOutcome::Lacking);
             return;
         };
         let label = &packet.label;
-        let fate = if self.can(Power::Replay, [from, packet.to]) { Fate::Open } else { Fate::Powerless };
+        let fate =
+            if self.can(Power::Replay, [from, packet.to]) { AttackOutcome::Open } else { AttackOutcome::Powerless };
         let deed = self.note(text!("replays {label} of {name}", "重放 {name} 的 {label}"), fate);
-        if fate == Fate::Open {
+        if fate == AttackOutcome::Open {
             self.inject(Packet { origin: Origin::AttackStep(deed), ..packet });
         }
     }
 
     fn forge(&mut self, ends: [usize; 2], body: Body) {
         let (name, label) = (self.name(ends[0]), body.label());
-        let fate = if self.can(Power::Forge, ends) { Fate::Open } else { Fate::Powerless };
+        let fate = if self.can(Power::Forge, ends) { AttackOutcome::Open } else { AttackOutcome::Powerless };
         let deed = self.note(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), fate);
-        if fate == Fate::Open {
+        if fate == AttackOutcome::Open {
             self.intruder.deeds[deed].forgery = Some((ends, body));
             self.send_forgery(deed);
         }
@@ -236,9 +237,10 @@ impl Sim<'_> {
         let credentials = knowledge.terms().iter().filter_map(|term| Credential::of(term, from));
         let best = credentials.max_by_key(|known| (knowledge.derives(&Term::PrivateKey(known.key())), known.expiry));
         let key = best.as_ref().map_or(Key::Of { lane: from, generation: 0 }, Credential::key);
-        let signature = Some(Letter::signature(key, to, &content)).filter(|signature| knowledge.derives(signature));
+        let signature =
+            Some(SignedMessage::signature(key, to, &content)).filter(|signature| knowledge.derives(signature));
         let credential = best.map_or(Term::Nothing, Credential::term);
-        Letter { content, credential, signature: signature.unwrap_or(Term::Nothing) }.term()
+        SignedMessage { content, credential, signature: signature.unwrap_or(Term::Nothing) }.term()
     }
 
     /// The attacker's only way onto the wire.
@@ -249,7 +251,7 @@ impl Sim<'_> {
         self.transmit([self.attacker(), packet.to], Packet { label, ..packet });
     }
 
-    fn note(&mut self, what: Text, fate: Fate) -> usize {
+    fn note(&mut self, what: Text, fate: AttackOutcome) -> usize {
         self.intruder.deeds.push(AttackStep { what, fate, forgery: None });
         self.intruder.deeds.len() - 1
     }
@@ -269,7 +271,11 @@ impl Sim<'_> {
                 Term::Nonce(Nonce::Input { client, .. }) => self.on_input_known(client),
                 Term::Nonce(Nonce::Token { client, .. }) => {
                     let client = self.name(client);
-                    self.mark(self.attacker(), Tone::Fault, text!("has the token of {client}", "得到 {client} 的令牌"));
+                    self.mark(
+                        self.attacker(),
+                        Severity::Fault,
+                        text!("has the token of {client}", "得到 {client} 的令牌"),
+                    );
                 }
                 _ => {}
             }

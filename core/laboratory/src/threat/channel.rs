@@ -5,11 +5,11 @@
 //! is at the other end: certificates and tokens do.
 
 use super::Defence;
-use super::letter::{Body, Credential, Letter, Refusal};
+use super::letter::{Body, Credential, Refusal, SignedMessage};
 use super::sim::{Origin, Packet, Sim};
 use super::term::{Key, Nonce, Term};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_diagram::{Text, Tone};
+use switchyard_diagram::{Severity, Text};
 
 /// A `Hello` that is unanswered for so many microseconds is repeated with the next message.
 const RETRY: u64 = 150_000;
@@ -18,7 +18,7 @@ const RETRY: u64 = 150_000;
 pub(super) struct Endpoint {
     pub sessions: Vec<Session>,
     /// By peer.
-    openings: BTreeMap<usize, Opening>,
+    openings: BTreeMap<usize, PendingHandshake>,
 }
 
 pub(super) struct Session {
@@ -30,7 +30,7 @@ pub(super) struct Session {
 }
 
 /// A handshake that waits for its answer.
-struct Opening {
+struct PendingHandshake {
     key: Key,
     hello_sent: Option<u64>,
     /// Messages, each with the time since when it waits.
@@ -68,8 +68,11 @@ impl Sim<'_> {
 
     fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
         let (now, key) = (self.now, Key::Ephemeral(self.agenda.fresh()));
-        let opening =
-            self.endpoints[from].openings.entry(to).or_insert(Opening { key, hello_sent: None, held: Vec::new() });
+        let opening = self.endpoints[from].openings.entry(to).or_insert(PendingHandshake {
+            key,
+            hello_sent: None,
+            held: Vec::new(),
+        });
         opening.held.push((now, body, origin));
         if opening.hello_sent.is_none_or(|sent| now >= sent + RETRY) {
             opening.hello_sent = Some(now);
@@ -90,8 +93,8 @@ impl Sim<'_> {
             _ => (false, false),
         };
         let credential = self.credential(from);
-        let signature = if signs { Letter::signature(credential.key(), to, &content) } else { Term::Nothing };
-        Letter { content, credential: if shows { credential.term() } else { Term::Nothing }, signature }.term()
+        let signature = if signs { SignedMessage::signature(credential.key(), to, &content) } else { Term::Nothing };
+        SignedMessage { content, credential: if shows { credential.term() } else { Term::Nothing }, signature }.term()
     }
 
     /// A client's token or a node's certificate at this moment. Both are renewed after two thirds of their lifetime; a
@@ -121,12 +124,12 @@ impl Sim<'_> {
         };
         if is_news {
             let Text { en, zh } = refusal.text();
-            self.mark(lane, Tone::Fault, Text { en: format!("refuses: {en}"), zh: format!("拒绝：{zh}") });
+            self.mark(lane, Severity::Fault, Text { en: format!("refuses: {en}"), zh: format!("拒绝：{zh}") });
         }
     }
 
     fn receive(&mut self, packet: &Packet) -> Result<(), Refusal> {
-        let letter = self.open(packet).and_then(|term| Letter::of(&term).ok_or(Refusal::Unreadable))?;
+        let letter = self.open(packet).and_then(|term| SignedMessage::of(&term).ok_or(Refusal::Unreadable))?;
         let body = Body::of(&letter.content).ok_or(Refusal::Unreadable)?;
         if self.threat.has(Defence::Encryption) && !body.is_handshake() && !matches!(packet.term, Term::Encrypted(..)) {
             return Err(Refusal::NotEncrypted);
@@ -153,12 +156,17 @@ impl Sim<'_> {
         }
     }
 
-    fn authenticate(&self, &Packet { from, to, .. }: &Packet, letter: &Letter, body: &Body) -> Result<(), Refusal> {
+    fn authenticate(
+        &self,
+        &Packet { from, to, .. }: &Packet,
+        letter: &SignedMessage,
+        body: &Body,
+    ) -> Result<(), Refusal> {
         let valid = |missing, expired| {
             let credential = Credential::of(&letter.credential, from).ok_or(missing)?;
             if self.now < credential.expiry { Ok(credential) } else { Err(expired) }
         };
-        let signed_by = |key| match letter.signature == Letter::signature(key, to, &letter.content) {
+        let signed_by = |key| match letter.signature == SignedMessage::signature(key, to, &letter.content) {
             true => Ok(()),
             false => Err(Refusal::NoSignature),
         };

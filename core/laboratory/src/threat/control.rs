@@ -15,7 +15,7 @@ use switchyard_consensus::raft::{self, Params, Raft};
 use switchyard_consensus::{
     Boot, Effect, Index, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request, RequestId, Role, Stamp,
 };
-use switchyard_diagram::{Tone, text};
+use switchyard_diagram::{Severity, text};
 
 pub(super) type Replica = Raft<Order, ()>;
 pub(super) type RaftMessage = raft::Message<Order, ()>;
@@ -107,7 +107,7 @@ impl Sim<'_> {
             self.node_mut(lane).heard = self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
             self.on_elected(lane);
         } else if led && !self.leads(lane) {
-            self.mark(lane, Tone::Fault, text!("steps down", "退位"));
+            self.mark(lane, Severity::Fault, text!("steps down", "退位"));
         }
         self.perform(lane, answer, out);
     }
@@ -163,7 +163,7 @@ impl Sim<'_> {
                 scheduler.suspect(worker);
                 if is_first && is_news {
                     let worker = self.name(worker);
-                    self.mark(lane, Tone::Plain, text!("suspects {worker}", "怀疑 {worker} 已失效"));
+                    self.mark(lane, Severity::Plain, text!("suspects {worker}", "怀疑 {worker} 已失效"));
                 }
             }
             Order::Trust(worker) => _ = scheduler.suspected.remove(&worker),
@@ -180,7 +180,7 @@ impl Sim<'_> {
         let (threat, node) = (self.threat, self.node_mut(lane));
         let outcome = node.scheduler.authorize(threat, command).map(|()| {
             node.log.append(Body::Command(command.clone()).with([]));
-            node.scheduler.obey(threat, command)
+            node.scheduler.execute(threat, command)
         });
         match outcome {
             _ if !is_first => {}
@@ -191,7 +191,7 @@ impl Sim<'_> {
             }
             Ok(stopping) => {
                 deed.into_iter().for_each(|deed| self.on_accepted(deed));
-                self.on_obeyed(lane, command);
+                self.on_executed(lane, command);
                 if let Action::Cancel(task) = command.action {
                     self.ledger.settled.extend(self.nodes[&lane].scheduler.task(task).cloned());
                     stopping.into_iter().for_each(|worker| self.send(lane, worker, Body::Stop(task), Origin::Honest));

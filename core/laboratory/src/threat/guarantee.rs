@@ -5,7 +5,7 @@ use super::letter::{Command, Refusal};
 use super::sim::{Sim, TIMEOUT};
 use std::collections::BTreeMap;
 use switchyard_consensus::{Index, Protocol as _, Term, raft};
-use switchyard_diagram::{Broken, Text, Tone, text};
+use switchyard_diagram::{Severity, Text, ViolatedProperty, text};
 
 /// The gravest comes first, and makes the headline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,10 +22,10 @@ pub(super) enum Guarantee {
 #[derive(Default)]
 pub(super) struct Ledger {
     /// The first violation of each property.
-    pub broken: BTreeMap<Guarantee, Broken>,
+    pub broken: BTreeMap<Guarantee, ViolatedProperty>,
     /// The commands that clients really sent.
     pub issued: Vec<Command>,
-    obeyed: Vec<Command>,
+    executed: Vec<Command>,
     /// The commands whose tasks have started, or were cancelled or refused.
     pub settled: Vec<Command>,
     /// The last entry that any replica has applied.
@@ -70,7 +70,7 @@ impl Sim<'_> {
     pub fn on_elected(&mut self, lane: usize) {
         let term = self.nodes[&lane].raft.term();
         let Some(other) = self.ledger.leaders.insert(term, lane).filter(|other| *other != lane) else {
-            return self.mark(lane, Tone::Good, text!("leads in term {term}", "成为任期 {term} 的领导者"));
+            return self.mark(lane, Severity::Good, text!("leads in term {term}", "成为任期 {term} 的领导者"));
         };
         let (first, second) = (self.name(other.min(lane)), self.name(other.max(lane)));
         let sentence =
@@ -108,7 +108,7 @@ impl Sim<'_> {
         false
     }
 
-    pub fn on_obeyed(&mut self, lane: usize, command: &Command) {
+    pub fn on_executed(&mut self, lane: usize, command: &Command) {
         let (client, label) = (self.name(command.client), command.action.label());
         if !self.ledger.issued.contains(command) {
             let sentence = text!(
@@ -116,14 +116,14 @@ impl Sim<'_> {
                 "“{label}”以 {client} 的名义生效，而 {client} 从未发出过它。"
             );
             self.breach(Guarantee::Authenticity, lane, text!("obeys a forged command", "执行了伪造的命令"), sentence);
-        } else if self.ledger.obeyed.contains(command) {
+        } else if self.ledger.executed.contains(command) {
             let sentence = text!(
                 "{client} sent “{label}” once, and it takes effect twice.",
                 "{client} 只发出一次“{label}”，它却生效了两次。"
             );
             self.breach(Guarantee::Authenticity, lane, text!("obeys a second time", "再次执行同一命令"), sentence);
         }
-        self.ledger.obeyed.push(command.clone());
+        self.ledger.executed.push(command.clone());
     }
 
     pub fn on_input_known(&mut self, client: usize) {
@@ -184,7 +184,7 @@ impl Sim<'_> {
             let (log, node) = (&self.nodes[&lane].log, self.name(lane));
             if !log.passes() {
                 self.ledger.exposed.push(lane);
-                self.mark(lane, Tone::Good, text!("the audit finds the edit", "审计发现日志被改动"));
+                self.mark(lane, Severity::Good, text!("the audit finds the edit", "审计发现日志被改动"));
             } else if !log.is_whole() {
                 let sentence = text!(
                     "An entry is gone from the audit log of {node}, and the audit finds nothing.",
@@ -196,7 +196,11 @@ impl Sim<'_> {
     }
 
     fn breach(&mut self, promise: Guarantee, lane: usize, mark: Text, text: Text) {
-        self.mark(lane, Tone::Bad, mark);
-        self.ledger.broken.entry(promise).or_insert(Broken { promise: promise.key(), at: self.now as i64, text });
+        self.mark(lane, Severity::Bad, mark);
+        self.ledger.broken.entry(promise).or_insert(ViolatedProperty {
+            promise: promise.key(),
+            at: self.now as i64,
+            text,
+        });
     }
 }

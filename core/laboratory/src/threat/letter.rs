@@ -34,7 +34,7 @@ pub(super) struct Command {
     pub action: Action,
 }
 
-pub(super) struct Letter {
+pub(super) struct SignedMessage {
     pub content: Term,
     pub credential: Term,
     pub signature: Term,
@@ -115,7 +115,7 @@ impl Command {
     }
 }
 
-impl Letter {
+impl SignedMessage {
     /// The signature covers the receiver, so that a letter is of no use on another link.
     pub fn signature(key: Key, to: usize, content: &Term) -> Term {
         Term::signed(key, Term::pair(Term::Name(to), content.clone()))

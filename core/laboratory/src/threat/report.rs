@@ -1,6 +1,6 @@
 //! The facts under the picture: what the attacker knows and has done, and the race of the switches.
 
-use super::attacker::Fate;
+use super::attacker::AttackOutcome;
 use super::channel::Cost;
 use super::sim::Sim;
 use super::term::{Key, Nonce, Term};
@@ -100,13 +100,13 @@ impl Sim<'_> {
     }
 }
 
-fn outcome(fate: Fate) -> Text {
+fn outcome(fate: AttackOutcome) -> Text {
     match fate {
-        Fate::Open => text!("nothing comes of it", "没有结果"),
-        Fate::Succeeded => text!("it succeeds", "成功"),
-        Fate::Refused(refusal) => joined([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"]),
-        Fate::Powerless => text!("it lacks the power", "它没有这种能力"),
-        Fate::Lacking => text!("it has nothing to work with", "它无从得到所需的内容"),
+        AttackOutcome::Open => text!("nothing comes of it", "没有结果"),
+        AttackOutcome::Succeeded => text!("it succeeds", "成功"),
+        AttackOutcome::Refused(refusal) => joined([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"]),
+        AttackOutcome::Powerless => text!("it lacks the power", "它没有这种能力"),
+        AttackOutcome::Lacking => text!("it has nothing to work with", "它无从得到所需的内容"),
     }
 }
 

@@ -59,7 +59,7 @@ impl Scheduler {
     }
 
     /// Carries out a command. Returns the worker that has to stop a cancelled task.
-    pub fn obey(&mut self, threat: &Threat, command: &Command) -> Option<usize> {
+    pub fn execute(&mut self, threat: &Threat, command: &Command) -> Option<usize> {
         match &command.action {
             Action::Submit { .. } => self.tasks.push((command.clone(), State::Waiting)),
             Action::Cancel(task) => return self.end(*task),

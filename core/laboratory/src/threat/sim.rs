@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{Protocol as _, Request, raft};
-use switchyard_diagram::{Mark, Message, Recording, Scale, Span, Text, Tone, text};
+use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
 
 /// The period of the workers' heartbeats and of the detector's look at them, in microseconds.
 const HEARTBEAT: u64 = 100_000;
@@ -160,7 +160,7 @@ impl<'a> Sim<'a> {
             Action::Crash => {
                 self.crashed.insert(lane, self.now);
                 self.stop_task(lane);
-                self.mark(lane, Tone::Fault, text!("crashes", "崩溃"));
+                self.mark(lane, Severity::Fault, text!("crashes", "崩溃"));
             }
             Action::Campaign => self.step(lane, Origin::Honest, |raft, out| raft.on_request(Request::Campaign, out)),
             action => {
@@ -183,8 +183,10 @@ impl<'a> Sim<'a> {
         self.after(work, worker, Event::Finish(task));
         let (at, client) = (self.now as i64, self.name(command.client));
         let is_wanted = self.ledger.issued.contains(command) && !self.ledger.settled.contains(command);
-        let (text, tone) =
-            (text!("t{task} of {client}", "{client} 的 t{task}"), if is_wanted { Tone::Good } else { Tone::Fault });
+        let (text, tone) = (
+            text!("t{task} of {client}", "{client} 的 t{task}"),
+            if is_wanted { Severity::Good } else { Severity::Fault },
+        );
         self.recording.spans.push(Span { lane: worker, from: at, to: at, text, tone });
         self.ledger.settled.push(command.clone());
     }
@@ -225,7 +227,7 @@ impl<'a> Sim<'a> {
         Rng::at(!self.seed, [lane as u64, self.now])
     }
 
-    pub fn mark(&mut self, lane: usize, tone: Tone, text: Text) {
+    pub fn mark(&mut self, lane: usize, tone: Severity, text: Text) {
         self.recording.marks.push(Mark { lane, at: self.now as i64, text, tone });
     }
 

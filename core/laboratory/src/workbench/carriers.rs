@@ -3,7 +3,7 @@
 //! Bodies between nodes are free, so a message is taken to carry a value when the value occurs anywhere in its body, outside the
 //! reserved fields, after it was broadcast. A counter that happens to equal the value is mistaken for it.
 
-use super::journal::{Address, Fate, Sent};
+use super::journal::{Address, Delivery, Sent};
 use super::nemesis::Effect;
 use super::{Run, seconds};
 use serde_json::Value;
@@ -41,7 +41,7 @@ impl Run {
             let Address::Node(to) = sent.to else { continue };
             if may_know && !informed.contains(&to) && occurs(value, &sent.body()) {
                 carriers.push(id);
-                if let Fate::Arrived(at) = sent.fate {
+                if let Delivery::Arrived(at) = sent.fate {
                     informed.insert(to);
                     learned = learned.or((to == node).then_some(at));
                 }
@@ -92,10 +92,10 @@ fn fates(failed: &[&Sent], whither: &str) -> Option<String> {
         count => (format!("all {count} messages"), "were"),
     };
     let words = [
-        (Fate::Cut, "cut"),
-        (Fate::Lost, "lost"),
-        (Fate::Dropped, "sent to a node that was down"),
-        (Fate::Pending, "sent too late"),
+        (Delivery::Cut, "cut"),
+        (Delivery::Lost, "lost"),
+        (Delivery::Dropped, "sent to a node that was down"),
+        (Delivery::Pending, "sent too late"),
     ];
     let met = words.into_iter().filter(|(fate, _)| failed.iter().any(|sent| sent.fate == *fate));
     let fate = met.map(|(_, words)| words).collect::<Vec<_>>().join(" or ");

@@ -3,7 +3,7 @@
 
 use super::clients::Worker;
 use super::host::{Event, FIRST, Host, Phase};
-use super::journal::{Address, Fate};
+use super::journal::{Address, Delivery};
 use super::nemesis::Effect;
 use super::{Abort, Input, Topology};
 use serde_json::{Map, Value, json};
@@ -93,7 +93,7 @@ impl Host<'_> {
             (Some(Health::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
                 let messages = &self.run.journal.messages;
                 let is_setup = messages[*id].from == Address::Client(lane);
-                let has_init = messages[self.members[lane].init].fate != Fate::Pending;
+                let has_init = messages[self.members[lane].init].fate != Delivery::Pending;
                 let is_wanted = self.phase == Phase::Initialising || line.contains("\"in_reply_to\"");
                 !(is_setup || has_init && is_wanted)
             }

@@ -1,7 +1,7 @@
 //! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on the lane of its node.
 
 use super::carriers::Loss;
-use super::journal::{Address, Fate, Sent};
+use super::journal::{Address, Delivery, Sent};
 use super::nemesis::Effect;
 use super::services::SERVICES;
 use super::{Reason, Run, seconds};
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::{cut, short};
-use switchyard_diagram::{Broken, Language, Mark, Message, Recording, Scale, Span, Text, Tone, text};
+use switchyard_diagram::{Language, Mark, Message, Recording, Scale, Severity, Span, Text, ViolatedProperty, text};
 use switchyard_history::Holds;
 use switchyard_history::workload::{Entry, operations};
 
@@ -67,7 +67,7 @@ impl Run {
             self.draw_fault(&self.script.faults[*fault].effect, time, &mut recording);
         }
         recording.marks.sort_by_key(|mark| mark.at);
-        recording.broken = reason.filter(|reason| reason.holds == Holds::No).map(|reason| Broken {
+        recording.broken = reason.filter(|reason| reason.holds == Holds::No).map(|reason| ViolatedProperty {
             promise: "workload",
             at: reason.at.0 as i64,
             text: Text::same(format!("{}.", reason.sentence)),
@@ -84,11 +84,11 @@ impl Run {
         let at = seconds(Time(call.time / 1_000));
         let (text, tone) = match (lost, finally_read) {
             (Some(value), Some(read)) if read.contains(value) => {
-                (text!("read at {at} has {value}", "{at} 的读取包含 {value}"), Tone::Plain)
+                (text!("read at {at} has {value}", "{at} 的读取包含 {value}"), Severity::Plain)
             }
-            (Some(value), Some(_)) => (text!("read at {at} lacks {value}", "{at} 的读取缺少 {value}"), Tone::Bad),
-            (None, _) if is_cited => (operation(call, outcome), Tone::Bad),
-            _ => (operation(call, outcome), Tone::Plain),
+            (Some(value), Some(_)) => (text!("read at {at} lacks {value}", "{at} 的读取缺少 {value}"), Severity::Bad),
+            (None, _) if is_cited => (operation(call, outcome), Severity::Bad),
+            _ => (operation(call, outcome), Severity::Plain),
         };
         let lane = self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
         Mark { lane, at: (call.time / 1_000) as i64, text, tone }
@@ -96,7 +96,7 @@ impl Run {
 
     fn draw_fault(&self, effect: &Effect, time: &Range<Time>, recording: &mut Recording) {
         let (names, from, to) = (&self.test.nodes, time.start.0 as i64, time.end.min(self.ended).0 as i64);
-        let mut span = |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Tone::Fault });
+        let mut span = |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Severity::Fault });
         match effect {
             Effect::Kill(node) => span(*node, text!("down", "宕机")),
             Effect::Pause(node) => span(*node, text!("paused", "暂停")),
@@ -135,7 +135,7 @@ fn message(sent: &Sent, lanes: &mut Vec<String>) -> Message {
         }),
         Address::Node(lane) | Address::Client(lane) => lane,
     });
-    let arrived = if let Fate::Arrived(at) = sent.fate { Some(at.0 as i64) } else { None };
+    let arrived = if let Delivery::Arrived(at) = sent.fate { Some(at.0 as i64) } else { None };
     let label = short(sent.body()["type"].as_str().unwrap_or_default()).replace(char::is_control, " ");
     // A message that does not arrive is drawn as a stub, which does not show whom it was for.
     let label = if arrived.is_some() { label } else { format!("{label} → {}", lanes[to]) };

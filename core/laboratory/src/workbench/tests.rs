@@ -1,6 +1,6 @@
 //! The host with nodes that need no process: a broadcast by flooding, without retries.
 
-use super::journal::Fate;
+use super::journal::Delivery;
 use super::{Abort, Challenge, Input, Nemesis, Nodes, Output, Run, Script, Test, Topology, shrink};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -96,7 +96,7 @@ fn pauses_delay_messages_and_duplicates_repeat_them_but_neither_loses_any() {
     assert_eq!(run.judge().strict, None);
     assert!(!run.journal.duplicates.is_empty());
     assert!(
-        run.journal.messages.iter().any(|it| matches!(it.fate, Fate::Arrived(at) if at > it.at + Duration::SECOND))
+        run.journal.messages.iter().any(|it| matches!(it.fate, Delivery::Arrived(at) if at > it.at + Duration::SECOND))
     );
 }
 

@@ -1,13 +1,13 @@
-//! The laboratory through `Subject`: hunts, explorations, futures, files and links.
+//! The laboratory through `LabInput`: hunts, explorations, futures, files and links.
 
 use serde_json::Value;
 use switchyard_base::policy::Family as _;
 use switchyard_consensus::Consensus;
 use switchyard_diagram::{Judged, Language, Recording};
-use switchyard_laboratory::{Counterexample, Exploration, Limits, Subject, builtins};
+use switchyard_laboratory::{Counterexample, Exploration, LabInput, Limits, builtins};
 
-fn open(text: &str) -> Subject {
-    Subject::open(text).unwrap()
+fn open(text: &str) -> LabInput {
+    LabInput::open(text).unwrap()
 }
 
 fn recording(text: &str) -> Recording {
@@ -22,11 +22,11 @@ fn breach(text: &str) -> Option<&'static str> {
     broken.or((holds == Some(false)).then_some("linearizability"))
 }
 
-fn hunt(subject: &Subject, condition: &str, seeds: u64) -> Option<Counterexample> {
+fn hunt(subject: &LabInput, condition: &str, seeds: u64) -> Option<Counterexample> {
     subject.hunt(condition, 0..seeds, &mut |_| true).unwrap()
 }
 
-fn explore(subject: &Subject) -> Exploration {
+fn explore(subject: &LabInput) -> Exploration {
     subject.explore(&Limits::default(), &mut |_| true).unwrap()
 }
 
@@ -54,7 +54,7 @@ fn the_hunter_finds_each_broken_rule_and_shrinks_it_to_no_more_steps_than_its_pu
         assert_eq!([breach(&catch.link), breach(name)], [Some(promise); 2], "{name}");
         assert_eq!(catch.storyboard.len(), catch.steps + 1);
         let protocol = name.split('-').next().unwrap();
-        let sound = Subject::open_with(&catch.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
+        let sound = LabInput::open_with(&catch.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
         let sound = Judged::new(sound.unwrap().recording().unwrap().unwrap(), None).unwrap();
         assert_ne!(sound.story(Language::En).holds, Some(false), "{name}");
     }
@@ -120,9 +120,9 @@ fn rafts_lease_ends_before_another_replica_campaigns() {
 #[test]
 fn later_seeds_vary_the_parameters_that_are_not_named_and_the_storyboard_says_which() {
     let with = |sets: &[(&str, &str)]| {
-        Subject::open_with("{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}", sets).unwrap()
+        LabInput::open_with("{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}", sets).unwrap()
     };
-    let later = |subject: Subject, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
+    let later = |subject: LabInput, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
     let catch = later(with(&[]), 4_000).unwrap();
     let verdict = &catch.storyboard.last().unwrap().en;
     assert!(verdict.contains("vote_counted_twice (What if") && verdict.contains("has set nodes: "), "{catch:?}");
@@ -145,7 +145,7 @@ fn a_storm_keeps_clocks_within_the_allowance_and_a_script_that_does_not_is_told(
 #[test]
 fn eventual_consistency_is_judged_on_replicas_that_have_settled() {
     let story = |sets| {
-        let recording = Subject::open_with("eventual", sets).unwrap().recording().unwrap().unwrap();
+        let recording = LabInput::open_with("eventual", sets).unwrap().recording().unwrap().unwrap();
         Judged::new(recording, None).unwrap().story(Language::En)
     };
     assert_eq!((story(&[]).holds, &*story(&[]).headline), (Some(true), "Eventually consistent."));
@@ -162,7 +162,7 @@ fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_
         let condition = open(name).about().conditions.remove(0).en;
         let catch = hunt(&open(name), &condition, 100).unwrap();
         assert!(catch.steps <= 3 && catch.on_playground, "{name}: {catch:?}");
-        assert_eq!(hunt(&Subject::open_with(name, remedy).unwrap(), &condition, catch.seed + 10), None, "{name}");
+        assert_eq!(hunt(&LabInput::open_with(name, remedy).unwrap(), &condition, catch.seed + 10), None, "{name}");
     }
 }
 
@@ -195,7 +195,7 @@ fn a_cancelled_hunt_ends() {
 #[test]
 fn the_textbooks_models_have_the_states_that_other_checkers_count() {
     for (managers, states) in [("3", 288), ("5", 8_832)] {
-        let subject = Subject::open_with("two-phase-commit", &[("model.two_phase_commit.managers", managers)]);
+        let subject = LabInput::open_with("two-phase-commit", &[("model.two_phase_commit.managers", managers)]);
         assert_eq!(explore(&subject.unwrap()).states, states);
     }
     let paxos = explore(&open("paxos-two-clients"));
@@ -218,7 +218,7 @@ fn every_order_of_one_campaign_is_visited_in_each_protocol() {
 #[test]
 fn the_shortest_counterexample_opens_as_a_run() {
     let sets = [("schedule.control.raft.mistake", "vote_twice")];
-    let safety = explore(&Subject::open_with("raft-two-campaigns", &sets).unwrap()).properties.remove(0);
+    let safety = explore(&LabInput::open_with("raft-two-campaigns", &sets).unwrap()).properties.remove(0);
     // Two campaigns, and a request and a vote for each.
     assert_eq!((safety.holds, safety.steps), (Some(false), 6));
     assert_eq!(breach(&safety.text.unwrap()), Some("election_safety"));
@@ -232,7 +232,7 @@ fn a_split_vote_refutes_that_a_leader_is_eventually_elected() {
             ("schedule.at_most", campaigns),
             ("schedule.control.raft.nodes", "2"),
         ];
-        let found = explore(&Subject::open_with("raft-two-campaigns", &sets).unwrap());
+        let found = explore(&LabInput::open_with("raft-two-campaigns", &sets).unwrap());
         found.properties.into_iter().find(|outcome| outcome.expect == "eventually").unwrap().holds
     };
     assert_eq!([with("{campaigns: 1}"), with("{campaigns: 2}")], [Some(true), Some(false)]);
@@ -292,7 +292,7 @@ fn what_is_wrong_is_said_with_its_place() {
         ("version: 1\nstore: {clients: {count: 900}}".to_owned(), "line 2, column 26, store.clients.count"),
         ("x1.eJw".to_owned(), "cut or changed"),
     ] {
-        let error = Subject::open(&text).unwrap_err();
+        let error = LabInput::open(&text).unwrap_err();
         assert!(error.contains(said), "{text}: {error}");
     }
     let error = open("raft-two-campaigns").hunt("two leaders in one trem", 0..1, &mut |_| true).unwrap_err();

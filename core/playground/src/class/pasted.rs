@@ -20,17 +20,17 @@ const SENDER: [&str; 3] = ["from:", "发件人:", "发件人："];
 const HEADINGS: [&str; 7] = ["name", "student", "code", "codes", "姓名", "学号", "完成码"];
 
 /// A code with its student. Either may be empty.
-pub struct Found {
+pub struct PastedCode {
     pub line: usize,
     pub name: String,
     pub code: String,
 }
 
 /// All codes and students in the order of the text. `is_intact` tells whether a code's checksum matches.
-pub fn read(text: &str, is_intact: fn(&str) -> bool) -> Vec<Found> {
+pub fn read(text: &str, is_intact: fn(&str) -> bool) -> Vec<PastedCode> {
     let text = text.replace(INVISIBLE, "").replace("\r\n", "\n");
     let lines: Vec<_> = text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
-    let (mut found, mut in_mail, mut next) = (Vec::<Found>::new(), false, 0);
+    let (mut found, mut in_mail, mut next) = (Vec::<PastedCode>::new(), false, 0);
     // The student whom a code alone in its line belongs to.
     let mut above = String::new();
     // One more than is taken is enough to see that there are too many.
@@ -45,7 +45,7 @@ pub fn read(text: &str, is_intact: fn(&str) -> bool) -> Vec<Found> {
             let name = name(sender.unwrap_or(line));
             if !name.is_empty() && (sender.is_some() || !(in_mail || found.is_empty() && is_heading(&name))) {
                 above.clone_from(&name);
-                found.push(Found { line: number, name, code: String::new() });
+                found.push(PastedCode { line: number, name, code: String::new() });
             }
             continue;
         }
@@ -60,7 +60,7 @@ pub fn read(text: &str, is_intact: fn(&str) -> bool) -> Vec<Found> {
             above.clear();
         }
         found.pop_if(|last| last.code.is_empty() && last.name == name);
-        found.extend(codes.into_iter().map(|code| Found { line: number, name: name.clone(), code }));
+        found.extend(codes.into_iter().map(|code| PastedCode { line: number, name: name.clone(), code }));
     }
     found
 }

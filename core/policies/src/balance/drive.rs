@@ -2,7 +2,7 @@
 
 use super::{Balance, Balancer, Context, Key, NodeState, Request};
 use crate::testing::built;
-use switchyard_base::candidate::Who;
+use switchyard_base::candidate::CandidateId;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::rng::Rng;
@@ -34,7 +34,7 @@ impl Driver {
         assert_eq!(chosen.is_some(), !why.is_empty(), "a choice lists its candidates");
         let said: Vec<_> = why.iter().map(|candidate| candidate.who).collect();
         assert!((1..said.len()).all(|place| !said[..place].contains(&said[place])), "each is named once");
-        assert!(chosen.is_none_or(|chosen| said.contains(&Who::Node(chosen))), "the chosen one is among them");
+        assert!(chosen.is_none_or(|chosen| said.contains(&CandidateId::Node(chosen))), "the chosen one is among them");
         chosen
     }
 

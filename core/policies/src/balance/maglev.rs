@@ -69,7 +69,7 @@ pub fn is_prime(number: u64) -> bool {
 
 /// Who takes part in filling a table.
 #[derive(Clone, Copy, Debug)]
-pub struct Filler {
+pub struct TableMember {
     /// Its place among the hosts.
     pub host: usize,
     pub weight: u32,
@@ -78,20 +78,20 @@ pub struct Filler {
 }
 
 /// The hosts, each with its name and weight, in the order of their turns. Those of weight 0 take no part.
-pub fn by_name(hosts: &[(&str, u32)], slots: u64) -> Vec<Filler> {
+pub fn by_name(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
     let mut places: Vec<usize> = (0..hosts.len()).filter(|host| hosts[*host].1 > 0).collect();
     places.order_by_key(|host| hosts[*host].0);
     let filler = |host: usize| {
         let (name, weight) = hosts[host];
         let offset = xxhash64(name.as_bytes(), 0) % slots;
-        Filler { host, weight, offset, skip: xxhash64(name.as_bytes(), 1) % (slots - 1) + 1 }
+        TableMember { host, weight, offset, skip: xxhash64(name.as_bytes(), 1) % (slots - 1) + 1 }
     };
     places.into_iter().map(filler).collect()
 }
 
 /// Which host has each slot; empty when no host fills it. `slots` is a prime, offsets are below it, and skips from 1
 /// on: so each host comes to every slot.
-pub fn table(fillers: &[Filler], slots: u64) -> Vec<usize> {
+pub fn table(fillers: &[TableMember], slots: u64) -> Vec<usize> {
     let Some(heaviest) = fillers.iter().map(|filler| u64::from(filler.weight)).max() else { return Vec::new() };
     const FREE: usize = usize::MAX;
     let mut table = vec![FREE; slots as usize];
@@ -101,7 +101,7 @@ pub fn table(fillers: &[Filler], slots: u64) -> Vec<usize> {
     let mut turns: BinaryHeap<_> = (0..fillers.len()).map(|place| Reverse((1, place, 0))).collect();
     for _ in 0..slots {
         let Some(Reverse((round, place, claims))) = turns.pop() else { break };
-        let Filler { host, weight, skip, .. } = fillers[place];
+        let TableMember { host, weight, skip, .. } = fillers[place];
         while table[wanted[place] as usize] != FREE {
             let next = wanted[place] + skip;
             wanted[place] = if next < slots { next } else { next - slots };
@@ -124,8 +124,12 @@ mod tests {
 
     #[test]
     fn the_papers_table_1() {
-        let filler =
-            |(host, (offset, skip)): (usize, &(u64, u64))| Filler { host, weight: 1, offset: *offset, skip: *skip };
+        let filler = |(host, (offset, skip)): (usize, &(u64, u64))| TableMember {
+            host,
+            weight: 1,
+            offset: *offset,
+            skip: *skip,
+        };
         let fill = |rows: &[(u64, u64)]| table(&rows.iter().enumerate().map(filler).collect::<Vec<_>>(), 7);
         assert_eq!(fill(&[(3, 4), (0, 2), (3, 1)]), [1, 0, 1, 0, 2, 2, 0]);
         assert_eq!(fill(&[(3, 4), (3, 1)]), [0, 0, 0, 0, 1, 1, 1]);

@@ -8,9 +8,12 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_base::order::sort_by_key;
 
+// The released name.
+pub use self::FreeCapacity as Room;
+
 /// What is free by node; `None` for a node that takes nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Room(pub Vec<Option<Resources>>);
+pub struct FreeCapacity(pub Vec<Option<Resources>>);
 
 /// How many times `need` fits into `free`.
 fn times(free: Option<Resources>, need: &Resources) -> u64 {
@@ -19,7 +22,7 @@ fn times(free: Option<Resources>, need: &Resources) -> u64 {
     parts.into_iter().filter_map(|(free, need)| free.checked_div(need)).fold(u32::MAX, u32::min).into()
 }
 
-impl Room {
+impl FreeCapacity {
     /// How many such tasks fit on one node.
     pub fn on(&self, node: NodeId, need: &Resources) -> u64 {
         times(self.0.get(node.index()).copied().flatten(), need)
@@ -64,7 +67,7 @@ pub struct Reservation {
     /// When it begins.
     pub at: Time,
     /// What is free then.
-    room: Room,
+    room: FreeCapacity,
     need: Resources,
     /// How many more fit then than are needed.
     spare: u64,
@@ -73,7 +76,7 @@ pub struct Reservation {
 impl Reservation {
     /// The earliest one for `count` tasks; `None` when the tasks that are `ending` never leave enough.
     pub fn new(
-        mut room: Room,
+        mut room: FreeCapacity,
         mut ending: Vec<(Time, NodeId, Resources)>,
         need: Resources,
         count: u64,
@@ -123,7 +126,7 @@ mod tests {
 
     #[test]
     fn room_is_counted_node_by_node() {
-        let room = Room(vec![Some(cpu(3)), None, Some(cpu(5)), Some(cpu(5))]);
+        let room = FreeCapacity(vec![Some(cpu(3)), None, Some(cpu(5)), Some(cpu(5))]);
         assert_eq!(room.count(&cpu(2)), 5);
         assert_eq!(room.widest(&mut room.nodes(), &cpu(2)), Some(NodeId(2)));
         assert_eq!(room.widest(&mut [NodeId(0), NodeId(1), NodeId(9)].into_iter(), &cpu(4)), None);
@@ -132,7 +135,7 @@ mod tests {
     #[test]
     fn a_task_passes_if_it_ends_in_time_or_leaves_enough() {
         // Two tasks of two processors fit now, and a third when the task on the first node has ended.
-        let room = Room(vec![Some(cpu(2)), Some(cpu(3))]);
+        let room = FreeCapacity(vec![Some(cpu(2)), Some(cpu(3))]);
         let ending = vec![(Time(20), NodeId(1), cpu(1)), (Time(10), NodeId(0), cpu(2))];
         let mut reservation = Reservation::new(room.clone(), ending.clone(), cpu(2), 3).unwrap();
         assert_eq!(reservation.at, Time(10));

@@ -45,12 +45,12 @@ const N: usize = 7;
 struct LeastSquares {
     forgetting: f64,
     initial: Duration,
-    pasts: Each<Option<Past>>,
+    pasts: Each<Option<Observations>>,
 }
 
 /// What was learnt of some tasks.
 #[derive(Clone)]
-struct Past {
+struct Observations {
     line: Line<N>,
     shortest: f64,
     longest: f64,
@@ -126,7 +126,7 @@ impl Predictor for LeastSquares {
 
     fn learn(&mut self, task: &Features, work: Duration) {
         let (seconds, forgetting) = (work.0 as f64 / 1e6, self.forgetting);
-        let new = || Past { line: Line::new(START), shortest: seconds, longest: seconds };
+        let new = || Observations { line: Line::new(START), shortest: seconds, longest: seconds };
         let past = self.pasts.of_mut(task).get_or_insert_with(new);
         past.line.learn(numbers(task), seconds, forgetting);
         past.shortest = past.shortest.min(seconds);

@@ -19,7 +19,7 @@ mod plan;
 #[cfg(test)]
 mod plain;
 
-use super::{Cluster, Entrance, Item, QueueDiscipline};
+use super::{Cluster, EnqueueReason, Item, QueueDiscipline};
 use course::{Amounts, fits};
 use line::{Line, Waiting};
 use plan::{Plan, Slot};
@@ -106,21 +106,21 @@ impl Backfill {
                 if place >= self.front {
                     break;
                 }
-                self.look_for_room(place);
+                self.find_gap(place);
                 freed = more(freed, self.plan.freed);
                 from = place + 1;
             }
         }
         while self.promised < self.reservations.min(self.waiting.len()) {
             if self.waiting.get(self.front).is_some() {
-                self.look_for_room(self.front);
+                self.find_gap(self.front);
                 self.promised += 1;
             }
             self.front += 1;
         }
     }
 
-    fn look_for_room(&mut self, place: usize) {
+    fn find_gap(&mut self, place: usize) {
         let Some(Waiting { item, slot }) = self.waiting.get(place) else { return };
         let Some(earlier) = self.plan.earliest(item, *slot) else { return };
         match *slot {
@@ -162,7 +162,7 @@ fn more(freed: Amounts, also: Option<Amounts>) -> Amounts {
 }
 
 impl QueueDiscipline for Backfill {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         if !self.waiting.has_place() {
             self.close_up();
         }

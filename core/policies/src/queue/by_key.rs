@@ -1,7 +1,7 @@
 //! Disciplines that are defined by one sort key, which does not change while a task waits.
 
 use super::ordered::Ordered;
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 
@@ -20,7 +20,7 @@ impl ByKey {
 }
 
 impl QueueDiscipline for ByKey {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         self.waiting.push_by_arrival((self.key)(&item), item);
     }
 

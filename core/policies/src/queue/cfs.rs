@@ -8,7 +8,7 @@
 //! earlier arrival, then to the lower id. Preemption at wake-up, groups and balancing between processors are left out.
 
 use super::ordered::Ordered;
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -81,13 +81,13 @@ impl Cfs {
 }
 
 impl QueueDiscipline for Cfs {
-    fn enqueue(&mut self, now: Time, item: Item, entrance: Entrance) {
+    fn enqueue(&mut self, now: Time, item: Item, entrance: EnqueueReason) {
         let own = self.key(now, &item);
         let virtual_runtime = match entrance {
             _ if item.mark == 0 => self.least,
-            Entrance::Arrived => self.least,
-            Entrance::Unblocked => own.max(self.least),
-            Entrance::Preempted | Entrance::Expired => own,
+            EnqueueReason::Arrived => self.least,
+            EnqueueReason::Unblocked => own.max(self.least),
+            EnqueueReason::Preempted | EnqueueReason::Expired => own,
         };
         let mark = Self::mark(virtual_runtime, &item);
         self.weights += u64::from(item.weight.max(1));

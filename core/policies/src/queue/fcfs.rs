@@ -2,7 +2,7 @@
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. Nothing is left out.
 
-use super::{Entrance, Item, QueueDiscipline, window};
+use super::{EnqueueReason, Item, QueueDiscipline, window};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -27,7 +27,7 @@ struct Fcfs {
 }
 
 impl QueueDiscipline for Fcfs {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         let claim = |item: &Item| (item.queued, item.arrival, item.task);
         if let Some(last) = self.waiting.back().filter(|last| claim(last) > claim(&item)) {
             self.ordered_from = self.ordered_from.max(last.queued + Duration(1));

@@ -8,7 +8,7 @@
 //! I/O a task returns to the end of its level. Raising tasks that have waited long on the lowest level is left out.
 
 use super::levels::{LEVELS_MAX, Levels, Place};
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -59,13 +59,13 @@ impl Feedback {
 }
 
 impl QueueDiscipline for Feedback {
-    fn enqueue(&mut self, _now: Time, item: Item, entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, entrance: EnqueueReason) {
         let level = self.level_of(&item);
         match entrance {
-            Entrance::Arrived => self.waiting.push_back(0, 0, item),
-            Entrance::Expired => self.waiting.push_back((level + 1).min(self.waiting.lowest()), 0, item),
-            Entrance::Unblocked => self.waiting.push_back(level, 0, item),
-            Entrance::Preempted => self.waiting.push_front(level, 0, item),
+            EnqueueReason::Arrived => self.waiting.push_back(0, 0, item),
+            EnqueueReason::Expired => self.waiting.push_back((level + 1).min(self.waiting.lowest()), 0, item),
+            EnqueueReason::Unblocked => self.waiting.push_back(level, 0, item),
+            EnqueueReason::Preempted => self.waiting.push_front(level, 0, item),
         }
     }
 

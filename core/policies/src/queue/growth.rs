@@ -1,7 +1,7 @@
 //! The cost of a discipline's decision while tasks wait in it: see [`switchyard_support::growth`].
 
 use super::one_worker::{item, read};
-use super::{Cluster, Entrance, Held, Item, Machine, Queue, QueueDiscipline};
+use super::{Cluster, EnqueueReason, Held, Item, Machine, Queue, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TenantId};
 use switchyard_base::policy::Family;
@@ -55,7 +55,7 @@ impl Busy {
             ..item(self.next, self.now.0, work, rng.below(10) as i32)
         };
         self.next += 1;
-        self.queue.enqueue(self.now, item, Entrance::Arrived);
+        self.queue.enqueue(self.now, item, EnqueueReason::Arrived);
     }
 
     /// Puts tasks to run as long as there is room.
@@ -89,7 +89,7 @@ impl Busy {
         let item = Item { remaining: item.remaining - did, done: item.done + did, queued: self.now, ..item };
         match item.remaining.is_zero() {
             true => self.arrive(),
-            false => self.queue.enqueue(self.now, item, Entrance::Expired),
+            false => self.queue.enqueue(self.now, item, EnqueueReason::Expired),
         }
         self.fill();
     }

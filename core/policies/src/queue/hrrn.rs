@@ -6,7 +6,7 @@
 //! arrival, then to the lower id. The length is taken as known; there is no preemption.
 
 use super::kinetic::{Kinetic, Order};
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
@@ -73,7 +73,7 @@ fn compare(now: Time, a: &Item, b: &Item) -> Ordering {
 }
 
 impl QueueDiscipline for Hrrn {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         self.waiting.push(item);
     }
 
@@ -124,8 +124,8 @@ mod tests {
     fn ratios_are_compared_exactly() {
         let mut queue = Hrrn { waiting: Kinetic::new(Ratio) };
         // 3,000,000 / 3,000,001 is more than 2,999,999 / 3,000,000 by one part in 10¹³.
-        queue.enqueue(Time(0), item(0, 1, 3_000_000, 0), Entrance::Arrived);
-        queue.enqueue(Time(0), item(1, 0, 3_000_001, 0), Entrance::Arrived);
+        queue.enqueue(Time(0), item(0, 1, 3_000_000, 0), EnqueueReason::Arrived);
+        queue.enqueue(Time(0), item(1, 0, 3_000_001, 0), EnqueueReason::Arrived);
         assert_eq!(queue.peek(Time(3_000_000)).map(|item| item.task.0), Some(1));
         assert_eq!(queue.key(Time(3_000_000), &item(1, 0, 1_500_000, 0)), -3_000);
     }

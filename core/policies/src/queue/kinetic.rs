@@ -113,7 +113,7 @@ impl<O: Order> Kinetic<O> {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::queue::{Entrance, QueueDiscipline};
+    use crate::queue::{EnqueueReason, QueueDiscipline};
     use switchyard_base::clock::Duration;
     use switchyard_base::rng::Rng;
 
@@ -132,7 +132,7 @@ pub(super) mod tests {
             match rng.below(if id < 2_000 { 5 } else { 12 }) {
                 0..=2 => {
                     let item = make(&mut rng, now, id);
-                    let entrance = if rng.below(4) == 0 { Entrance::Expired } else { Entrance::Arrived };
+                    let entrance = if rng.below(4) == 0 { EnqueueReason::Expired } else { EnqueueReason::Arrived };
                     queue.enqueue(now, item, entrance);
                 }
                 3 if !queue.is_empty() => {

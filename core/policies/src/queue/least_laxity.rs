@@ -14,7 +14,7 @@
 
 use super::by_key::moment;
 use super::kinetic::{Kinetic, Order};
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -89,8 +89,8 @@ impl Order for Laxity {
 }
 
 impl QueueDiscipline for LeastLaxity {
-    fn enqueue(&mut self, now: Time, item: Item, entrance: Entrance) {
-        let mark = if entrance == Entrance::Expired { ran_until(now) } else { 0 };
+    fn enqueue(&mut self, now: Time, item: Item, entrance: EnqueueReason) {
+        let mark = if entrance == EnqueueReason::Expired { ran_until(now) } else { 0 };
         self.waiting.push(Item { mark, ..item });
     }
 

@@ -3,7 +3,7 @@
 //! Maurer, *Fail at Scale* (2015). Under overload the oldest tasks are those whose clients have left, and the newest can still be
 //! answered in time. With `above`, the queue is first come, first served while no more than so many tasks wait: adaptive LIFO.
 
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
@@ -32,7 +32,7 @@ impl Lifo {
 }
 
 impl QueueDiscipline for Lifo {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         self.waiting.push_back(item);
     }
 

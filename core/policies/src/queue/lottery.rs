@@ -8,7 +8,7 @@
 //! currencies and compensation tickets are left out.
 
 use super::tickets::Tickets;
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, LONGEST, Time};
@@ -88,7 +88,7 @@ fn tickets(item: &Item) -> u64 {
 
 impl QueueDiscipline for Lottery {
     /// Of two attempts at one task, which a worker may be given under failures, only the later counts.
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         let other = self.remove(item.task).filter(|other| other.attempt > item.attempt);
         let item = other.unwrap_or(item);
         self.tickets.give(item.task, tickets(&item));
@@ -166,7 +166,7 @@ mod tests {
         let policy = read(r#"{"lottery": {"draws": [0, 1]}}"#);
         let mut queue = policy.build();
         for item in weighted(&[(9, 1), (9, 1)]) {
-            queue.enqueue(item.queued, item, crate::queue::Entrance::Arrived);
+            queue.enqueue(item.queued, item, crate::queue::EnqueueReason::Arrived);
         }
         let now = switchyard_base::clock::Time(0);
         let seen = [queue.peek(now).copied(), queue.peek(now).copied(), queue.dequeue(now)];

@@ -19,7 +19,7 @@
 //! a task that runs feels a boost when it comes back.
 
 use super::levels::{LEVELS_MAX, Levels, Place, SPENT_MAX, raised};
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -112,17 +112,17 @@ impl Mlfq {
 }
 
 impl QueueDiscipline for Mlfq {
-    fn enqueue(&mut self, _now: Time, item: Item, entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, entrance: EnqueueReason) {
         let place = self.place_of(&item);
         match entrance {
-            Entrance::Arrived => self.waiting.push_back(0, 0, Item { unspent: Duration::ZERO, ..item }),
-            Entrance::Preempted => self.waiting.put_back(Item { mark: place.mark(), ..item }),
-            Entrance::Expired => {
+            EnqueueReason::Arrived => self.waiting.push_back(0, 0, Item { unspent: Duration::ZERO, ..item }),
+            EnqueueReason::Preempted => self.waiting.put_back(Item { mark: place.mark(), ..item }),
+            EnqueueReason::Expired => {
                 let (level, spent) = self.charged(place);
                 self.waiting.push_back(level, spent, Item { unspent: Duration::ZERO, ..item });
             }
-            Entrance::Unblocked if self.bump => self.waiting.push_front(place.level, place.spent, item),
-            Entrance::Unblocked => self.waiting.push_back(place.level, place.spent, item),
+            EnqueueReason::Unblocked if self.bump => self.waiting.push_front(place.level, place.spent, item),
+            EnqueueReason::Unblocked => self.waiting.push_back(place.level, place.spent, item),
         }
     }
 

@@ -6,7 +6,7 @@
 //! the order of their starts.
 
 use super::one_worker::{item, read};
-use super::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline};
+use super::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TenantId};
 
@@ -68,7 +68,7 @@ impl Harness {
             *end > now
         });
         while let Some(item) = self.arrivals.pop_if(|item| item.arrival.0 == now) {
-            self.queue.enqueue(Time(now), item, Entrance::Arrived);
+            self.queue.enqueue(Time(now), item, EnqueueReason::Arrived);
         }
         while self.start() {}
         true

@@ -5,7 +5,7 @@
 //! their order.
 //! It is a model of its own, apart from the world, so that leaf and world check each other.
 
-use super::{Entrance, Item, Left, QueueDiscipline, QueuePolicy};
+use super::{EnqueueReason, Item, QueueDiscipline, QueuePolicy, RemainingWork};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{Resources, TaskId, TenantId};
@@ -54,7 +54,7 @@ pub(crate) fn item(id: u32, arrival: u64, work: u64, priority: i32) -> Item {
         work: Duration(work),
         remaining: Duration(work),
         done: Duration::ZERO,
-        left: Left::new(Duration(work)),
+        left: RemainingWork::new(Duration(work)),
         priority,
         deadline: Time::NEVER,
         weight: 1,
@@ -122,7 +122,7 @@ impl Running {
 
     fn shown(&self, now: u64) -> Item {
         let left = Duration(self.left(now));
-        Item { remaining: left, done: self.item.work - left, left: Left::new(left), ..self.item }
+        Item { remaining: left, done: self.item.work - left, left: RemainingWork::new(left), ..self.item }
     }
 
     fn stops_at(&self) -> u64 {
@@ -162,11 +162,11 @@ impl Worker<'_> {
 
     fn take_arrivals(&mut self, now: u64) {
         while let Some(item) = self.arrivals.next_if(|item| item.arrival.0 <= now) {
-            self.queue.enqueue(Time(now), item, Entrance::Arrived);
+            self.queue.enqueue(Time(now), item, EnqueueReason::Arrived);
         }
         while let Some(place) = self.blocked.iter().position(|(end, _)| *end <= now) {
             let (_, item) = self.blocked.remove(place).expect("it has this place");
-            self.queue.enqueue(Time(now), Item { queued: Time(now), ..item }, Entrance::Unblocked);
+            self.queue.enqueue(Time(now), Item { queued: Time(now), ..item }, EnqueueReason::Unblocked);
         }
     }
 
@@ -201,14 +201,14 @@ impl Worker<'_> {
             return;
         }
         let item = self.stop(now);
-        self.queue.enqueue(Time(now), item, Entrance::Expired);
+        self.queue.enqueue(Time(now), item, EnqueueReason::Expired);
     }
 
     fn preempt(&mut self, now: u64) {
         let (Some(run), Some(&head)) = (&self.running, self.queue.peek(Time(now))) else { return };
         if self.queue.preemptive() && self.queue.key(Time(now), &head) < self.queue.key(Time(now), &run.shown(now)) {
             let item = self.stop(now);
-            self.queue.enqueue(Time(now), item, Entrance::Preempted);
+            self.queue.enqueue(Time(now), item, EnqueueReason::Preempted);
         }
     }
 

@@ -17,7 +17,7 @@ mod aging;
 mod search_tree;
 
 use super::ordered::Ordered;
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use aging::AgingQueue;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -87,16 +87,16 @@ enum Waiting {
 
 impl Priority {
     /// What the order compares before the ids.
-    fn turn(&mut self, item: &Item, entrance: Entrance) -> i64 {
+    fn turn(&mut self, item: &Item, entrance: EnqueueReason) -> i64 {
         if self.quantum.is_zero() {
             return item.arrival.0 as i64;
         }
         match entrance {
-            Entrance::Preempted => {
+            EnqueueReason::Preempted => {
                 self.head -= 1;
                 self.head
             }
-            Entrance::Arrived | Entrance::Expired | Entrance::Unblocked => {
+            EnqueueReason::Arrived | EnqueueReason::Expired | EnqueueReason::Unblocked => {
                 self.tail += 1;
                 self.tail
             }
@@ -105,7 +105,7 @@ impl Priority {
 }
 
 impl QueueDiscipline for Priority {
-    fn enqueue(&mut self, _now: Time, item: Item, entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, entrance: EnqueueReason) {
         let turn = self.turn(&item, entrance);
         let item = Item { mark: 0, ..item };
         match &mut self.waiting {
@@ -179,7 +179,7 @@ impl QueueDiscipline for Priority {
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::{gantt, item};
-    use crate::queue::{Entrance, QueuePolicy};
+    use crate::queue::{EnqueueReason, QueuePolicy};
     use switchyard_base::clock::Time;
 
     #[test]
@@ -213,12 +213,12 @@ mod tests {
     fn a_number_falls_by_a_step_each_interval() {
         let policy: QueuePolicy = serde_json::from_str(r#"{"priority": {"aging_interval": "5us"}}"#).unwrap();
         let mut queue = policy.build();
-        queue.enqueue(Time(0), item(0, 0, 1, 10), Entrance::Arrived);
+        queue.enqueue(Time(0), item(0, 0, 1, 10), EnqueueReason::Arrived);
         let seen = [0, 4, 5, 23].map(|now| queue.key(Time(now), &item(0, 0, 1, 10)));
         assert_eq!(seen, [10, 10, 9, 6]);
         let running = queue.dequeue(Time(23)).unwrap();
         assert_eq!(queue.key(Time(99), &running), 6);
-        queue.enqueue(Time(99), crate::queue::Item { queued: Time(99), ..running }, Entrance::Preempted);
+        queue.enqueue(Time(99), crate::queue::Item { queued: Time(99), ..running }, EnqueueReason::Preempted);
         assert_eq!(queue.peek(Time(99)).map(|item| item.mark), Some(0));
     }
 

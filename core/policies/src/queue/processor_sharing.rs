@@ -8,7 +8,7 @@
 //! A worker shares what it has among its own tasks. With late binding each task is therefore given out as soon as it
 //! comes, to the node that the balancer picks, and shares that node's processors: no task moves to a node with fewer.
 
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
@@ -31,7 +31,7 @@ struct ProcessorSharing {
 }
 
 impl QueueDiscipline for ProcessorSharing {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         self.waiting.push_back(item);
     }
 
@@ -78,7 +78,7 @@ mod tests {
     fn those_that_wait_for_memory_wait_in_the_order_of_arrival() {
         let mut queue = ProcessorSharing::default();
         for id in 0..3 {
-            queue.enqueue(Time(0), item(id, 0, 1, 0), Entrance::Arrived);
+            queue.enqueue(Time(0), item(id, 0, 1, 0), EnqueueReason::Arrived);
         }
         assert_eq!(queue.remove(TaskId(1)).map(|item| item.task.0), Some(1));
         let left = std::iter::from_fn(|| queue.dequeue(Time(0))).map(|item| item.task.0);

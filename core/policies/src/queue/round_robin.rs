@@ -6,7 +6,7 @@
 //! (`arrival_first`), the programs of *Operating Systems: Three Easy Pieces* after it. Quanta of different lengths for
 //! different tasks are left out.
 
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -54,7 +54,7 @@ struct RoundRobin {
 }
 
 impl QueueDiscipline for RoundRobin {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         self.waiting.push_back(item);
     }
 

@@ -8,7 +8,7 @@
 //! Ticket transfers and changes are left out.
 
 use super::ordered::Ordered;
-use super::{Entrance, Item, QueueDiscipline};
+use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -64,13 +64,13 @@ impl Stride {
 }
 
 impl QueueDiscipline for Stride {
-    fn enqueue(&mut self, now: Time, item: Item, entrance: Entrance) {
+    fn enqueue(&mut self, now: Time, item: Item, entrance: EnqueueReason) {
         let own = self.key(now, &item);
         let pass = match entrance {
             _ if item.mark == 0 => self.pass,
-            Entrance::Arrived => self.pass,
-            Entrance::Unblocked => own.max(self.pass),
-            Entrance::Preempted | Entrance::Expired => own,
+            EnqueueReason::Arrived => self.pass,
+            EnqueueReason::Unblocked => own.max(self.pass),
+            EnqueueReason::Preempted | EnqueueReason::Expired => own,
         };
         let mark = self.mark(pass, &item);
         self.waiting.push(pass, 0, Item { mark, ..item });

@@ -7,7 +7,7 @@
 
 mod reclaim;
 
-use super::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline};
+use super::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
@@ -134,11 +134,11 @@ impl Tenants {
 }
 
 impl QueueDiscipline for Tenants {
-    fn enqueue(&mut self, _now: Time, item: Item, entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, entrance: EnqueueReason) {
         self.waiting += 1;
-        let made_way = self.reclaims && entrance == Entrance::Preempted;
+        let made_way = self.reclaims && entrance == EnqueueReason::Preempted;
         let tenant = self.tenant(&item);
-        if entrance == Entrance::Arrived || tenant.weight == 0 {
+        if entrance == EnqueueReason::Arrived || tenant.weight == 0 {
             tenant.weight = item.weight;
         }
         if made_way { tenant.queue.push_front(item) } else { tenant.queue.push_back(item) }

@@ -31,7 +31,7 @@ pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<I
 #[cfg(test)]
 mod tests {
     use crate::queue::one_worker::{item, read};
-    use crate::queue::{Entrance, Item, Queue};
+    use crate::queue::{EnqueueReason, Item, Queue};
     use switchyard_base::clock::Time;
     use switchyard_base::ids::TaskId;
     use switchyard_base::policy::Family;
@@ -46,7 +46,7 @@ mod tests {
                 // Some tasks come back after they ran: they arrived before others that were queued at the same moment.
                 let arrival = now.0 - if turn % 37 == 5 { 3 } else { 0 };
                 let new = Item { queued: now, ..item(turn, arrival, 1 + rng.below(5), rng.below(3) as i32) };
-                queue.enqueue(now, new, Entrance::Arrived);
+                queue.enqueue(now, new, EnqueueReason::Arrived);
                 match rng.below(4) {
                     0 => drop(queue.dequeue(now)),
                     1 => drop(queue.remove(TaskId(turn.saturating_sub(rng.below(9) as u32)))),

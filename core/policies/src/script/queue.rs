@@ -9,7 +9,7 @@ use super::readers::Readers;
 use super::runner::Runner;
 use super::{Role, Script, entry, meter, records, score};
 use crate::queue::ordered::Ordered;
-use crate::queue::{Entrance, Item, QueueDiscipline};
+use crate::queue::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::candidate::CANDIDATES;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
@@ -124,7 +124,7 @@ impl ScriptedQueue {
 }
 
 impl QueueDiscipline for ScriptedQueue {
-    fn enqueue(&mut self, now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, now: Time, item: Item, _entrance: EnqueueReason) {
         self.turns += 1;
         self.latest = now;
         let item = Item { mark: self.turns, ..item };

@@ -4,7 +4,7 @@
 
 use super::Script;
 use crate::balance::{NodeState, Request};
-use crate::queue::{Item, Left};
+use crate::queue::{Item, RemainingWork};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TenantId;
 use switchyard_base::interpreter::{Datum, NEVER, Record};
@@ -53,7 +53,7 @@ pub(super) fn requested(script: &Script, request: &Request, shown: Option<&Item>
         work: request.work,
         remaining: request.work,
         done: Duration::ZERO,
-        left: Left::new(request.work),
+        left: RemainingWork::new(request.work),
         priority: 0,
         deadline: Time::NEVER,
         weight: request.weight,

@@ -1,6 +1,6 @@
 //! Checks of batch jobs and their queues.
 
-use super::parts::{Regions, Room, check_traits, named, positive, range};
+use super::parts::{LargestNodes, Regions, check_traits, named, positive, range};
 use super::{Checked, Problem};
 use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
 use switchyard_base::clock::LONGEST;
@@ -12,7 +12,7 @@ const QUEUES: f64 = 200.0;
 /// The most tasks of all jobs together.
 const TASKS: f64 = 1_000_000.0;
 
-pub(super) fn check(scenario: &Scenario, batch: &Batch, room: &Room, regions: &Regions) -> Checked {
+pub(super) fn check(scenario: &Scenario, batch: &Batch, room: &LargestNodes, regions: &Regions) -> Checked {
     if scenario.policies.binding != Binding::Late {
         return Err(Problem::new("policies.binding", "jobs wait until nodes have room: say binding: late"));
     }
@@ -46,7 +46,7 @@ fn check_rules(batch: &Batch) -> Checked {
     range("stragglers.slowdown", stragglers.slowdown, 1.0, 1_000.0)
 }
 
-fn check_jobs(scenario: &Scenario, batch: &Batch, room: &Room, regions: &Regions) -> Checked {
+fn check_jobs(scenario: &Scenario, batch: &Batch, room: &LargestNodes, regions: &Regions) -> Checked {
     range("jobs", batch.jobs.len() as f64, 1.0, JOBS)?;
     let mut tasks = 0.0;
     for (place, job) in batch.jobs.iter().enumerate() {

@@ -57,7 +57,13 @@ impl NodeSpec {
 
 impl Source {
     /// `tasks` counts the written ones over all sources.
-    pub(super) fn check(&self, scenario: &Scenario, room: &Room, regions: &Regions, tasks: &mut usize) -> Checked {
+    pub(super) fn check(
+        &self,
+        scenario: &Scenario,
+        room: &LargestNodes,
+        regions: &Regions,
+        tasks: &mut usize,
+    ) -> Checked {
         named("class", Some(&self.class))?;
         let defaults = self.traits();
         check_traits(&defaults, regions)?;
@@ -83,7 +89,13 @@ impl Source {
         }
     }
 
-    fn check_written(&self, defaults: &TaskTraits, room: &Room, regions: &Regions, tasks: &mut usize) -> Checked {
+    fn check_written(
+        &self,
+        defaults: &TaskTraits,
+        room: &LargestNodes,
+        regions: &Regions,
+        tasks: &mut usize,
+    ) -> Checked {
         let drawn = [
             ("service", self.service.is_some()),
             ("keys", self.keys.is_some()),
@@ -166,7 +178,7 @@ fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
     Problem::new(param, message).within(kind)
 }
 
-/// Checks what is said of tasks; whether a node can hold them is [`Room::check`].
+/// Checks what is said of tasks; whether a node can hold them is [`LargestNodes::check`].
 pub(super) fn check_traits(traits: &TaskTraits, regions: &Regions) -> Checked {
     for (path, amount) in [("cpu", traits.cpu), ("memory", traits.memory), ("disk", traits.disk)] {
         range(path, amount.unwrap_or(0.0), 0.0, AMOUNT)?;
@@ -189,9 +201,9 @@ pub(super) fn check_traits(traits: &TaskTraits, regions: &Regions) -> Checked {
 }
 
 /// The largest nodes: those of which no other has as much of everything.
-pub(super) struct Room(Vec<[f64; 3]>);
+pub(super) struct LargestNodes(Vec<[f64; 3]>);
 
-impl Room {
+impl LargestNodes {
     /// The room of all nodes, those that the script and the pools add included.
     pub fn of(scenario: &Scenario) -> Self {
         let mut sizes: Vec<[f64; 3]> = Vec::new();

@@ -1,6 +1,6 @@
 //! Checks of the script: every step names a node that is there at that time, and a class that the scenario has.
 
-use super::parts::{Regions, Room, check_traits, range};
+use super::parts::{LargestNodes, Regions, check_traits, range};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{Checked, NODES, Problem, TASKS};
 use crate::{
@@ -21,7 +21,7 @@ const LIES_MAX: f64 = 1e6;
 
 /// A node's life as the script tells it.
 #[derive(Clone, Copy)]
-struct Life {
+struct NodeLifetime {
     joined: Time,
     removed: Option<Time>,
 }
@@ -32,7 +32,7 @@ pub(super) fn check(
     scenario: &Scenario,
     steps: &[Step],
     (names, controls): (Vec<String>, Vec<String>),
-    room: &Room,
+    room: &LargestNodes,
     regions: &Regions,
     tasks: usize,
 ) -> Checked {
@@ -49,7 +49,7 @@ pub(super) fn check(
         pools: scenario.pools(),
     };
     for name in &roster.names {
-        roster.lives.insert(name.clone(), Life { joined: Time::ZERO, removed: None });
+        roster.lives.insert(name.clone(), NodeLifetime { joined: Time::ZERO, removed: None });
     }
     let mut order: Vec<(usize, &Step)> = steps.iter().enumerate().collect();
     sort_by_key(&mut order, |(_, step)| (step.at.0, 0));
@@ -180,7 +180,7 @@ struct Roster<'a> {
     /// The control nodes.
     controls: Vec<String>,
     classes: Vec<String>,
-    lives: BTreeMap<String, Life>,
+    lives: BTreeMap<String, NodeLifetime>,
     /// A step about a node with one of these stems is taken; the run skips it if the node is not there.
     stems: Vec<String>,
     /// What each of `names` was made from.
@@ -232,8 +232,10 @@ impl<'a> Roster<'a> {
         }
         let message = match self.lives.get(name) {
             _ if has_stem(name, &self.stems) => return Ok(()),
-            Some(Life { removed: Some(removed), .. }) => format!("{name} was taken out of service at {removed}"),
-            Some(Life { joined, .. }) if *joined > at => format!("{name} joins only at {joined}"),
+            Some(NodeLifetime { removed: Some(removed), .. }) => {
+                format!("{name} was taken out of service at {removed}")
+            }
+            Some(NodeLifetime { joined, .. }) if *joined > at => format!("{name} joins only at {joined}"),
             Some(_) => return Ok(()),
             None => {
                 let known: Vec<_> = self.names.iter().map(String::as_str).collect();
@@ -363,7 +365,7 @@ impl<'a> Roster<'a> {
         spec.name_into(&mut self.names);
         self.specs.resize(self.names.len(), spec);
         for name in &self.names[first..] {
-            if self.lives.insert(name.clone(), Life { joined: at, removed: None }).is_some() {
+            if self.lives.insert(name.clone(), NodeLifetime { joined: at, removed: None }).is_some() {
                 return Err(Problem::new("name", format!("there is already a node called {name:?}")));
             }
         }
@@ -408,7 +410,13 @@ fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> Checked {
     range("duplicate", impair.duplicate, 0.0, 1.0)
 }
 
-fn check_submit(submit: &Submit, scenario: &Scenario, room: &Room, regions: &Regions, tasks: &mut usize) -> Checked {
+fn check_submit(
+    submit: &Submit,
+    scenario: &Scenario,
+    room: &LargestNodes,
+    regions: &Regions,
+    tasks: &mut usize,
+) -> Checked {
     let classes = scenario.classes();
     if !classes.contains(&submit.class.as_str()) {
         let listed = if classes.is_empty() { "none".to_owned() } else { classes.join(", ") };

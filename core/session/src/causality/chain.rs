@@ -21,9 +21,9 @@ pub const LINKS_MAX: usize = 256;
 
 /// How an event follows from the one that stands next in its chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "How"))]
 #[serde(rename_all = "snake_case")]
-pub enum How {
+pub enum EdgeKind {
     /// It came of it.
     Cause,
     /// It is the next thing that happened to the same task or container.
@@ -53,9 +53,9 @@ pub struct Link {
     /// Which.
     pub seq: Seq,
     /// How it follows from the next link; of the last one, from its origin.
-    pub how: How,
+    pub how: EdgeKind,
     /// Something else that belongs to its reason.
-    pub beside: Option<(How, Seq)>,
+    pub beside: Option<(EdgeKind, Seq)>,
 }
 
 /// Where a chain comes from.
@@ -93,7 +93,7 @@ pub fn chain(session: &Session, of: Seq) -> Option<Chain> {
 }
 
 /// What the event `of` followed from, which is the first step of its [`chain`]; `None` when it came from outside.
-pub fn cause(session: &Session, of: Seq) -> Option<(How, Seq)> {
+pub fn cause(session: &Session, of: Seq) -> Option<(EdgeKind, Seq)> {
     let past = Past::of(session);
     let (how, cause, _) = past.step(past.trace.get(of)?).ok()?;
     Some((how, cause))
@@ -108,7 +108,7 @@ struct Past<'a> {
 
 /// What a task's or a container's events have in common.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Subject {
+enum Entity {
     Task(TaskId),
     Container(ContainerId),
 }
@@ -125,7 +125,7 @@ impl<'a> Past<'a> {
             let (how, earlier, beside) = match self.step(event) {
                 Ok(reason) => reason,
                 Err(origin) => {
-                    links.push(Link { seq: event.seq, how: How::Cause, beside: None });
+                    links.push(Link { seq: event.seq, how: EdgeKind::Cause, beside: None });
                     return Some(Chain { links, origin });
                 }
             };
@@ -168,29 +168,29 @@ impl<'a> Past<'a> {
         let trace = self.trace;
         if let Some(cause) = event.cause {
             let absence = of_loss(trace, event).or_else(|| of_node(trace, event));
-            return Some(absence.unwrap_or((How::Cause, cause, self.beside(event, cause))));
+            return Some(absence.unwrap_or((EdgeKind::Cause, cause, self.beside(event, cause))));
         }
         let absence = of_campaign(trace, event).or_else(|| of_node(trace, event));
         absence.or_else(|| self.going_on(event)).or_else(|| {
             let earlier = self.same_before(event, self.subject(event)?)?;
-            Some((How::Before, earlier, self.room(event)))
+            Some((EdgeKind::Before, earlier, self.room(event)))
         })
     }
 
     /// What a recorded cause does not tell: a task is given out because of another that ended, and is itself there because
     /// of what happened to it before.
-    fn beside(&self, event: &Event, cause: Seq) -> Option<(How, Seq)> {
+    fn beside(&self, event: &Event, cause: Seq) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskAssigned { .. } = event.kind else { return None };
         let subject = self.subject(event)?;
         let cause = self.trace.get(cause)?;
         if self.subject(cause) == Some(subject) {
             return None;
         }
-        self.same_before(event, subject).map(|earlier| (How::Before, earlier))
+        self.same_before(event, subject).map(|earlier| (EdgeKind::Before, earlier))
     }
 
     /// The task that left a processor at the moment when this one got it.
-    fn room(&self, event: &Event) -> Option<(How, Seq)> {
+    fn room(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskStarted { .. } = event.kind else { return None };
         let now = before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
         let mut here = now.filter(|earlier| earlier.site == event.site);
@@ -200,7 +200,7 @@ impl<'a> Past<'a> {
                 EventKind::TaskFinished { .. } | EventKind::TaskPreempted { .. } | EventKind::TaskBlocked { .. }
             )
         })?;
-        Some((How::Room, left.seq))
+        Some((EdgeKind::Room, left.seq))
     }
 
     /// What is done again and again, by a timer that nothing but the state of the node keeps going.
@@ -208,7 +208,7 @@ impl<'a> Past<'a> {
         let here = |wanted: fn(&EventKind) -> bool| {
             let mut earlier = before(self.trace, event.seq);
             let found = earlier.find(|earlier| earlier.site == event.site && wanted(&earlier.kind))?;
-            Some((How::Since, found.seq, None))
+            Some((EdgeKind::Since, found.seq, None))
         };
         let joined = |kind: &EventKind| {
             matches!(
@@ -219,8 +219,8 @@ impl<'a> Past<'a> {
         match (&event.kind, event.site) {
             (EventKind::MessageSent { task: None, .. }, Site::Worker(_)) => here(joined),
             (EventKind::MessageSent { task: Some(task), .. }, _) => {
-                let earlier = self.same_before(event, Subject::Task(*task))?;
-                Some((How::Again, earlier, None))
+                let earlier = self.same_before(event, Entity::Task(*task))?;
+                Some((EdgeKind::Again, earlier, None))
             }
             (
                 EventKind::MessageSent { .. } | EventKind::Consensus { .. } | EventKind::Protocol { .. },
@@ -231,7 +231,7 @@ impl<'a> Past<'a> {
     }
 
     /// What happened last to the same task or container, here if anything did.
-    fn same_before(&self, event: &Event, subject: Subject) -> Option<Seq> {
+    fn same_before(&self, event: &Event, subject: Entity) -> Option<Seq> {
         let about = |earlier: &&Event| self.subject(earlier) == Some(subject) && sent_by_nobody(earlier);
         let found = before(self.trace, event.seq).filter(about);
         let (mut here, mut anywhere) = (None, None);
@@ -242,12 +242,12 @@ impl<'a> Past<'a> {
         here.or(anywhere)
     }
 
-    fn subject(&self, event: &Event) -> Option<Subject> {
+    fn subject(&self, event: &Event) -> Option<Entity> {
         if let Some(sent) = sent_as(&event.kind) {
             let sent = self.trace.get(sent)?;
-            return sent.kind.task().map(Subject::Task);
+            return sent.kind.task().map(Entity::Task);
         }
-        let container = || event.kind.container().map(Subject::Container);
-        event.kind.task().map(Subject::Task).or_else(container)
+        let container = || event.kind.container().map(Entity::Container);
+        event.kind.task().map(Entity::Task).or_else(container)
     }
 }

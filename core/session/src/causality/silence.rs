@@ -1,7 +1,7 @@
 //! Causes by omission: an event that happened because another did not. A timer fired since nothing was
 //! heard any more, a node was declared dead since its heartbeats stopped, a message was lost since something stood in its way.
 
-use super::chain::How;
+use super::chain::EdgeKind;
 use super::cone::sent_as;
 use super::kinds::wants_to_lead;
 use switchyard_base::ids::Seq;
@@ -17,7 +17,7 @@ pub(super) fn before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Event> {
 }
 
 /// What an absence is explained by: the thing itself, and what else belongs to it.
-pub(super) type Reason = (How, Seq, Option<(How, Seq)>);
+pub(super) type Reason = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
 
 /// Why a message did not arrive: what stood in its way, and that it was sent.
 pub(super) fn of_loss(trace: &Trace, event: &Event) -> Option<Reason> {
@@ -31,7 +31,7 @@ pub(super) fn of_loss(trace: &Trace, event: &Event) -> Option<Reason> {
         }
         DropReason::Taken | DropReason::Full | DropReason::Duplicate => false,
     });
-    stood.map(|stood| (How::Obstacle, stood.seq, Some((How::Cause, message))))
+    stood.map(|stood| (EdgeKind::Obstacle, stood.seq, Some((EdgeKind::Cause, message))))
 }
 
 /// Why a node was declared dead.
@@ -58,7 +58,7 @@ pub(super) fn of_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
         return after_last_word(trace, event, leader.site, heard);
     }
     let again = matches!(set.kind.milestone(), Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _)));
-    Some((if again { How::Undecided } else { How::Timer }, set.seq, None))
+    Some((if again { EdgeKind::Undecided } else { EdgeKind::Timer }, set.seq, None))
 }
 
 /// What made `whom` fall silent after it was last heard; when nothing did, a message of its that was lost since, or that
@@ -75,9 +75,9 @@ fn after_last_word(trace: &Trace, event: &Event, whom: Site, heard: Option<&Even
         }
         ref kind => later.site == whom && stops(kind),
     };
-    let beside = heard.map(|heard| (How::LastHeard, heard.seq));
+    let beside = heard.map(|heard| (EdgeKind::LastHeard, heard.seq));
     if let Some(silencer) = since().filter(silences).last() {
-        return Some((How::Silence, silencer.seq, beside));
+        return Some((EdgeKind::Silence, silencer.seq, beside));
     }
     let lost = |later: &&Event| {
         later.site == event.site
@@ -85,9 +85,9 @@ fn after_last_word(trace: &Trace, event: &Event, whom: Site, heard: Option<&Even
                 if trace.get(message).is_some_and(|sent| sent.site == whom))
     };
     if let Some(lost) = since().filter(lost).last() {
-        return Some((How::Silence, lost.seq, beside));
+        return Some((EdgeKind::Silence, lost.seq, beside));
     }
-    heard.map(|heard| (How::LastHeard, heard.seq, None))
+    heard.map(|heard| (EdgeKind::LastHeard, heard.seq, None))
 }
 
 /// Events after which a node hears and says nothing.

@@ -1,6 +1,6 @@
 //! Completion codes: written, read, and checked by replaying them.
 
-use super::{Exercise, Foul, Grade, released};
+use super::{Exercise, Grade, RuleViolation, released};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
@@ -56,7 +56,7 @@ pub enum Refused {
     /// Its characters are not those that were given out.
     Changed,
     /// The exercise does not take its inputs.
-    Foul(Foul),
+    Foul(RuleViolation),
     /// Its inputs lead to another run in this version of the program, and solve none that is near.
     OtherRun,
     /// Its inputs do not solve the exercise.

@@ -33,15 +33,15 @@ impl Sink for Funnels {
 }
 
 /// What a decision is about.
-enum Of {
+enum DecisionTarget {
     Container,
     Task,
 }
 
-fn of(kind: &EventKind) -> Option<Of> {
+fn of(kind: &EventKind) -> Option<DecisionTarget> {
     match kind {
-        EventKind::ContainerPlaced { .. } | EventKind::ContainerUnplaced { .. } => Some(Of::Container),
-        EventKind::TaskAssigned { .. } => Some(Of::Task),
+        EventKind::ContainerPlaced { .. } | EventKind::ContainerUnplaced { .. } => Some(DecisionTarget::Container),
+        EventKind::TaskAssigned { .. } => Some(DecisionTarget::Task),
         _ => None,
     }
 }

@@ -8,7 +8,7 @@ use switchyard_base::policy::Family;
 use switchyard_policies::balance::Balance;
 use switchyard_policies::place::Place;
 use switchyard_policies::queue::Queue;
-use switchyard_trace::trace::{Candidate, Event, EventKind, RequeueReason, Rule, Verdict, Why};
+use switchyard_trace::trace::{Candidate, DecisionReason, Event, EventKind, RequeueReason, Rule, Verdict};
 use switchyard_world::world::World;
 
 /// What became of a task.
@@ -53,7 +53,7 @@ pub struct Attempt {
     /// When the task was given to it.
     pub assigned: Time,
     /// The rule that decided.
-    pub why: Why,
+    pub why: DecisionReason,
     /// The number by which the chosen candidate was compared.
     pub score: Option<i64>,
     /// When it began to run.

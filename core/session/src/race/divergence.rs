@@ -13,7 +13,7 @@ use switchyard_trace::trace::{Event, EventKind};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Move {
     /// Which way.
-    pub doing: Doing,
+    pub doing: WorkerAction,
     /// The worker.
     pub node: NodeId,
     /// The task.
@@ -23,7 +23,7 @@ pub struct Move {
 /// What a worker does with a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Doing {
+pub enum WorkerAction {
     /// It begins or resumes it.
     Starts,
     /// It finishes it or puts it back.
@@ -53,9 +53,9 @@ impl Divergence {
     /// Takes in an event of lane 0, the one, or of lane 1, the other. Events of a lane come in their order.
     pub fn take(&mut self, lane: usize, event: &Event) {
         let (doing, node, task) = match event.kind {
-            EventKind::TaskStarted { node, task, .. } => (Doing::Starts, node, task),
+            EventKind::TaskStarted { node, task, .. } => (WorkerAction::Starts, node, task),
             EventKind::TaskFinished { node, task, .. } | EventKind::TaskPreempted { node, task, .. } => {
-                (Doing::Stops, node, task)
+                (WorkerAction::Stops, node, task)
             }
             _ => return,
         };
@@ -91,7 +91,7 @@ impl Divergence {
         let mut moves: Vec<_> = moves.drain(..count).map(|(_, one)| one).collect();
         // A task that starts and stops at once does so any number of times.
         switchyard_base::order::sort_by_key(&mut moves, |one| {
-            let doing = u64::from(one.doing == Doing::Stops) << 48;
+            let doing = u64::from(one.doing == WorkerAction::Stops) << 48;
             (doing | u64::from(one.node.0) << 32 | u64::from(one.task.0), 0)
         });
         moves
@@ -102,11 +102,11 @@ impl Divergence {
 mod tests {
     use super::*;
     use switchyard_base::ids::Seq;
-    use switchyard_trace::trace::{Rule, Site, Why};
+    use switchyard_trace::trace::{DecisionReason, Rule, Site};
 
     fn starts(at: u64, node: u16, task: u32) -> Event {
         let (node, task) = (NodeId(node), TaskId(task));
-        let why = Why { rule: Rule::Order, among: 1 };
+        let why = DecisionReason { rule: Rule::Order, among: 1 };
         let kind = EventKind::TaskStarted { node, task, attempt: 1, remaining: Default::default(), why };
         Event { seq: Seq(0), at: Time(at), site: Site::Worker(node), cause: None, kind }
     }
@@ -136,7 +136,7 @@ mod tests {
     fn the_first_other_start_is_found_with_both_sides() {
         let here = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 3)];
         let there = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 2)];
-        let one = |task| Some(Move { doing: Doing::Starts, node: NodeId(0), task: TaskId(task) });
+        let one = |task| Some(Move { doing: WorkerAction::Starts, node: NodeId(0), task: TaskId(task) });
         let difference = Difference { at: Time(9), here: one(3), there: one(2) };
         assert_eq!(found([&here, &there], 10), Some(difference));
         assert_eq!(found([&here, &there], 9), None, "the instant is not over");
@@ -144,7 +144,7 @@ mod tests {
 
     #[test]
     fn one_lane_may_do_something_while_the_other_does_nothing() {
-        let stop = Some(Move { doing: Doing::Stops, node: NodeId(0), task: TaskId(1) });
+        let stop = Some(Move { doing: WorkerAction::Stops, node: NodeId(0), task: TaskId(1) });
         let here = [starts(5, 0, 1)];
         let there = [starts(5, 0, 1), stops(7, 0, 1)];
         assert_eq!(found([&here, &there], 100), Some(Difference { at: Time(7), here: None, there: stop }));

@@ -19,7 +19,7 @@ pub(super) struct Heat {
     /// By lane but the first: where it parts from the first one.
     divergences: Vec<Divergence>,
     /// The names of what the first differences are about, while they are still known.
-    parted: Vec<Option<Parted>>,
+    parted: Vec<Option<NamedDifference>>,
 }
 
 struct Runner {
@@ -30,7 +30,7 @@ struct Runner {
 
 /// A first difference in names.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Parted {
+pub(super) struct NamedDifference {
     pub difference: Difference,
     /// Node and task of what this lane does, and of what the first does.
     pub names: [Option<(String, String)>; 2],
@@ -43,7 +43,7 @@ pub(super) struct Outcome {
     pub fingerprints: Vec<Fingerprint>,
     pub sums: Vec<Sum>,
     /// The first lane has none.
-    pub parted: Vec<Option<Parted>>,
+    pub parted: Vec<Option<NamedDifference>>,
 }
 
 impl Heat {
@@ -121,7 +121,7 @@ impl Heat {
                 one.map(|one| (world.node_name(one.node), world.task_name(one.task)))
             };
             let names = [name(lane, difference.there), name(0, difference.here)];
-            self.parted[lane] = Some(Parted { difference, names });
+            self.parted[lane] = Some(NamedDifference { difference, names });
         }
     }
 

@@ -10,7 +10,7 @@ use switchyard_trace::trace::{Event, EventKind, Incident};
 
 /// What makes a task the same task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Likeness {
+struct TaskIdentity {
     arrival: Time,
     class: ClassId,
     work: Duration,
@@ -19,7 +19,7 @@ struct Likeness {
 
 /// A task in all lanes.
 struct Pair {
-    task: Likeness,
+    task: TaskIdentity,
     /// By lane: whether it arrived there, and how it ended.
     lanes: Vec<(bool, End)>,
 }
@@ -67,7 +67,7 @@ impl Pairs {
             }
             _ if self.off => {}
             EventKind::TaskArrived { task, class, work, priority } => {
-                self.arrive(lane, task, Likeness { arrival: event.at, class, work, priority });
+                self.arrive(lane, task, TaskIdentity { arrival: event.at, class, work, priority });
             }
             EventKind::TaskCompleted { task, turnaround, .. } => self.end(lane, task, End::Done(turnaround)),
             EventKind::TaskRejected { task, .. } => self.end(lane, task, End::TurnedAway),
@@ -96,7 +96,7 @@ impl Pairs {
         sums
     }
 
-    fn arrive(&mut self, lane: usize, task: TaskId, likeness: Likeness) {
+    fn arrive(&mut self, lane: usize, task: TaskId, likeness: TaskIdentity) {
         let lanes = self.sums.len();
         let place = task.0.checked_sub(self.first).map(|place| place as usize);
         if place == Some(self.open.len()) {

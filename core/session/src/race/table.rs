@@ -1,9 +1,9 @@
 //! The results of a race: a row of metrics for each lane, the best marked, and each lane compared with the first.
 
-use super::divergence::{Difference, Doing};
+use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
 use super::figure::FIGURES;
-use super::heat::{Outcome, Parted};
+use super::heat::{NamedDifference, Outcome};
 use super::setting::{Lane, Setting};
 use super::work::{Work, shortfalls};
 
@@ -111,12 +111,12 @@ fn paired(outcomes: &[Outcome], lane: usize) -> Option<Paired> {
     })
 }
 
-fn in_words(parted: &Parted) -> FirstDifference {
-    let Parted { difference, names: [here, first] } = parted;
+fn in_words(parted: &NamedDifference) -> FirstDifference {
+    let NamedDifference { difference, names: [here, first] } = parted;
     let words = |one: Option<super::Move>, names: &Option<(String, String)>| match (one, names) {
         (Some(one), Some((node, task))) => match one.doing {
-            Doing::Starts => format!("starts {task} on {node}"),
-            Doing::Stops => format!("stops {task} on {node}"),
+            WorkerAction::Starts => format!("starts {task} on {node}"),
+            WorkerAction::Stops => format!("stops {task} on {node}"),
         },
         _ => String::new(),
     };

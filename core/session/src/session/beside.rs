@@ -11,7 +11,7 @@ use switchyard_world::view::View;
 
 /// Where two branches part. The first of each pair is of the present branch, the second of the one beside it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Parting {
+pub struct BranchPoint {
     /// What was done by hand in one and not in the other; in both, when that was at the same time.
     pub inputs: [Option<Step>; 2],
     /// When the first thing happens in one that does not happen in the other.
@@ -30,7 +30,7 @@ impl Session {
     /// Compares the present branch with another one, or no longer.
     pub fn compare(&mut self, branch: Option<BranchId>) {
         self.beside = None;
-        let place = branch.filter(|branch| *branch != self.branch()).and_then(|branch| self.place_of(branch));
+        let place = branch.filter(|branch| *branch != self.branch()).and_then(|branch| self.index_of(branch));
         let Some(place) = place else { return };
         let now = self.now();
         let (own, other) = (&self.branches[self.current], &self.branches[place]);
@@ -47,12 +47,12 @@ impl Session {
     /// The same moment in the branch beside.
     pub fn beside_view(&self) -> Option<View> {
         let beside = self.beside.as_ref()?;
-        let place = self.place_of(beside.branch)?;
+        let place = self.index_of(beside.branch)?;
         Some(self.branches[place].view(&beside.moment))
     }
 
     /// Where the present branch and the one beside it part, once both are known so far.
-    pub fn parting(&self) -> Option<&Parting> {
+    pub fn parting(&self) -> Option<&BranchPoint> {
         self.beside.as_ref().and_then(|beside| beside.search.found())
     }
 
@@ -63,12 +63,12 @@ impl Session {
 
     /// Everything known of a branch.
     pub fn trace_of(&self, branch: BranchId) -> Option<&Trace> {
-        self.place_of(branch).map(|place| self.branches[place].trace())
+        self.index_of(branch).map(|place| self.branches[place].trace())
     }
 
     /// As [`Session::edition`], of any branch.
     pub fn edition_of(&self, branch: BranchId) -> Option<u64> {
-        self.place_of(branch).map(|place| self.branches[place].edition)
+        self.index_of(branch).map(|place| self.branches[place].edition)
     }
 
     /// Brings the other playhead to where the present one is.

@@ -166,7 +166,7 @@ impl Session {
         for (run, branch) in known {
             self.history.shelve(run, vec![branch]);
         }
-        self.current = self.place_of(outline.current).unwrap_or(0);
+        self.current = self.index_of(outline.current).unwrap_or(0);
         self.moment = self.branches[self.current].moment_at(outline.place);
         self.keep_beside();
     }

@@ -3,7 +3,7 @@
 //! Up to the first input that they do not have in common they are the same run. From there on both are simulated once
 //! more, side by side, until an event of one is not that of the other. Neither goes further than both branches are known.
 
-use super::beside::Parting;
+use super::beside::BranchPoint;
 use super::branch::{Branch, Moment};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
@@ -21,7 +21,7 @@ pub(super) struct Search {
     sides: Option<Box<[Side; 2]>>,
     /// The number of the next event to be compared.
     next: Seq,
-    found: Option<Parting>,
+    found: Option<BranchPoint>,
 }
 
 struct Side {
@@ -80,7 +80,7 @@ impl Search {
                     }
                 }
                 let at = events.iter().flatten().map(|event| event.at).min().unwrap_or_default();
-                self.found = Some(Parting { inputs: self.inputs.clone(), at, events });
+                self.found = Some(BranchPoint { inputs: self.inputs.clone(), at, events });
                 self.sides = None;
                 return;
             }
@@ -88,7 +88,7 @@ impl Search {
         }
     }
 
-    pub fn found(&self) -> Option<&Parting> {
+    pub fn found(&self) -> Option<&BranchPoint> {
         self.found.as_ref()
     }
 

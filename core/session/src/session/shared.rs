@@ -23,7 +23,7 @@ const OPENING_STEPS: u64 = 5_000_000;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tree {
     /// Every branch; the first hangs on none. Invariant: not empty.
-    pub branches: Vec<Offshoot>,
+    pub branches: Vec<SharedBranch>,
     /// The place of the present one.
     pub present: usize,
     /// The place of the one that it is compared with.
@@ -32,7 +32,7 @@ pub struct Tree {
 
 /// One branch of a [`Tree`].
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Offshoot {
+pub struct SharedBranch {
     /// What a person called it.
     pub name: Option<String>,
     /// The place of the branch it left, an earlier one, and when; `None` for the first.
@@ -46,7 +46,7 @@ pub struct Offshoot {
 impl Tree {
     /// A lone branch with these inputs.
     pub fn lone(inputs: Vec<Step>) -> Self {
-        Self { branches: vec![Offshoot { inputs, ..Offshoot::default() }], present: 0, beside: None }
+        Self { branches: vec![SharedBranch { inputs, ..SharedBranch::default() }], present: 0, beside: None }
     }
 }
 
@@ -122,8 +122,8 @@ impl Session {
     /// Its branches as plain data. A lone branch is as far as its present moment, and no further.
     pub fn tree(&self) -> Tree {
         let alone = self.branches.len() == 1;
-        let place = |id: BranchId| self.place_of(id).unwrap_or(0);
-        let branches = self.branches.iter().map(|branch| Offshoot {
+        let place = |id: BranchId| self.index_of(id).unwrap_or(0);
+        let branches = self.branches.iter().map(|branch| SharedBranch {
             name: branch.name.as_deref().map(str::to_owned),
             parent: branch.parent.map(|(parent, at)| (place(parent), at)),
             known_until: if alone { Time::ZERO } else { branch.known_until() },

@@ -5,7 +5,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard_trace::trace::RequeueReason;
 use switchyard_trace::trace::{Event, EventKind, Site, Trace};
-use switchyard_world::view::{Outcome, Span, Stretch};
+use switchyard_world::view::{Outcome, Span, TaskPhase};
 
 /// The most bars that are kept; the oldest go first, a quarter at a time.
 const SPANS_MAX: usize = 50_000;
@@ -34,7 +34,7 @@ impl Spans {
         let first = trace.first();
         for bar in all.bars.iter().filter(|bar| bar.started < first && bar.started < next) {
             let ended_later = trace.iter().next().is_some_and(|event| bar.end.is_none_or(|end| end >= event.at));
-            if bar.stretch == Stretch::Io {
+            if bar.stretch == TaskPhase::Io {
                 spans.io.push(spans.bars.len());
                 spans.bars.push(*bar);
             } else if ended_later {
@@ -108,7 +108,7 @@ impl Spans {
         let bar = self.bar(task, node, attempt, event);
         self.io.push(self.bars.len());
         let (end, outcome) = (Some(until), Outcome::Finished);
-        self.bars.push(Span { stretch: Stretch::Io, end, outcome, lane, ..bar });
+        self.bars.push(Span { stretch: TaskPhase::Io, end, outcome, lane, ..bar });
     }
 
     /// A bar that begins.
@@ -117,7 +117,7 @@ impl Spans {
         Span {
             node,
             task,
-            stretch: Stretch::Run,
+            stretch: TaskPhase::Run,
             class: class.unwrap_or_default(),
             attempt,
             start: event.at,
@@ -177,8 +177,8 @@ impl Spans {
         for place in 0..self.bars.len() {
             let Span { node, task, end, stretch, .. } = self.bars[place];
             match (stretch, end) {
-                (Stretch::Run, None) => self.open_on(node).push((task, place)),
-                (Stretch::Io, _) => self.io.push(place),
+                (TaskPhase::Run, None) => self.open_on(node).push((task, place)),
+                (TaskPhase::Io, _) => self.io.push(place),
                 _ => {}
             }
         }

@@ -91,7 +91,7 @@ impl Session {
 
     /// Goes to another branch, to the same time if that is known there, else as far as it is known.
     pub fn switch(&mut self, branch: BranchId) {
-        let Some(place) = self.place_of(branch) else { return };
+        let Some(place) = self.index_of(branch) else { return };
         if place == self.current {
             return;
         }
@@ -109,7 +109,7 @@ impl Session {
     /// # Errors
     /// There is no such branch, or the name is longer than [`NAME_MAX`].
     pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
-        let place = self.place_of(branch).ok_or_else(|| unknown(branch))?;
+        let place = self.index_of(branch).ok_or_else(|| unknown(branch))?;
         let name = name.trim();
         if name.chars().count() > NAME_MAX {
             return Err(Rejected(format!("a branch's name has at most {NAME_MAX} characters")));
@@ -127,13 +127,13 @@ impl Session {
     /// # Errors
     /// There is no such branch, or it is the first, on which all others hang.
     pub fn delete(&mut self, branch: BranchId) -> Result<(), Rejected> {
-        let place = self.place_of(branch).ok_or_else(|| unknown(branch))?;
+        let place = self.index_of(branch).ok_or_else(|| unknown(branch))?;
         let Some((parent, _)) = self.branches[place].parent else {
             return Err(Rejected("all other branches hang on the first one".to_owned()));
         };
         self.remember(UserAction::Deleted);
         if place == self.current {
-            self.go(self.place_of(parent).unwrap_or(0));
+            self.go(self.index_of(parent).unwrap_or(0));
         }
         if self.beside() == Some(branch) || self.beside() == Some(self.branch()) {
             self.compare(None);
@@ -162,7 +162,7 @@ impl Session {
         Ok(())
     }
 
-    pub(super) fn place_of(&self, branch: BranchId) -> Option<usize> {
+    pub(super) fn index_of(&self, branch: BranchId) -> Option<usize> {
         self.branches.iter().position(|known| known.id == branch)
     }
 
@@ -213,7 +213,7 @@ impl Session {
             }
         }
         self.history.shelve(self.run, vec![gone]);
-        self.current = self.place_of(present).unwrap_or(0);
+        self.current = self.index_of(present).unwrap_or(0);
     }
 }
 

@@ -3,7 +3,7 @@
 use super::Session;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_trace::predicate::{Happened, Happening, Names, Predicate};
+use switchyard_trace::predicate::{EventCategories, EventCategory, Names, Predicate};
 use switchyard_trace::trace::{Event, EventKind};
 
 /// Sentences that stop the run when they become true.
@@ -62,7 +62,7 @@ impl Session {
     pub fn advance_until(&mut self, to: Time, steps: u64, watch: &mut Watch) -> Advanced {
         let to = if to == Time::NEVER { self.moment.world.until() } else { to };
         for sentence in &mut watch.sentences {
-            sentence.held = sentence.predicate.holds(&self.moment.world, Happened::default());
+            sentence.held = sentence.predicate.holds(&self.moment.world, EventCategories::default());
         }
         for _ in 0..steps {
             let branch = &mut self.branches[self.current];
@@ -88,7 +88,7 @@ impl Session {
             return None;
         }
         let told = || self.trace().since(first).take_while(move |event| event.seq < next);
-        let happened = told().map(Happened::of).fold(Happened::default(), Happened::and);
+        let happened = told().map(EventCategories::of).fold(EventCategories::default(), EventCategories::and);
         let mut hit = None;
         for (place, sentence) in watch.sentences.iter_mut().enumerate() {
             let holds = sentence.predicate.holds(&self.moment.world, happened);
@@ -132,13 +132,13 @@ impl Session {
     }
 
     /// The next event of this kind that is known, after this moment.
-    pub fn next_known(&self, kind: Happening) -> Option<Seq> {
+    pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
         let next = self.moment.world.next_seq();
         self.trace().since(next).find(|event| event.seq >= next && kind.is(event)).map(|event| event.seq)
     }
 
     /// The last event of this kind before the one that this moment follows.
-    pub fn last_known(&self, kind: Happening) -> Option<Seq> {
+    pub fn last_known(&self, kind: EventCategory) -> Option<Seq> {
         // The event that was gone to last is the last that happened, or one of its step.
         let next = self.moment.world.next_seq();
         let mut past = self.trace().iter().rev().skip_while(|event| event.seq >= next);

@@ -5,7 +5,7 @@ use switchyard_base::ids::Seq;
 use switchyard_consensus::raft::Why;
 use switchyard_scenario::{Input, Submit};
 use switchyard_session::builtin;
-use switchyard_session::causality::{Chain, How, Origin, chain, cone};
+use switchyard_session::causality::{Chain, EdgeKind, Origin, chain, cone};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind, MessageKind, Site};
 
@@ -61,9 +61,9 @@ fn an_election_leads_back_to_the_crash_of_the_leader() {
     );
     let chain = chain(&session, elected).unwrap();
     assert_eq!((chain.links.last().unwrap().seq, chain.origin), (crash, Origin::Hand));
-    let silence = chain.links.iter().find(|link| link.how == How::Silence).unwrap();
+    let silence = chain.links.iter().find(|link| link.how == EdgeKind::Silence).unwrap();
     let (how, heard) = silence.beside.unwrap();
-    assert_eq!(how, How::LastHeard);
+    assert_eq!(how, EdgeKind::LastHeard);
     let last = &session.trace().get(heard).unwrap().kind;
     assert!(matches!(last, EventKind::MessageDelivered { what: MessageKind::LeaderBeat | MessageKind::Append, .. }));
 }
@@ -77,9 +77,9 @@ fn a_lost_vote_leads_back_to_the_script() {
     for lost in session.trace().iter().filter(|event| is_lost(event)) {
         let chain = chain(&session, lost.seq).unwrap();
         assert_eq!(chain.origin, Origin::Script, "{}", lost.seq);
-        assert_eq!(chain.links[0].how, How::Obstacle);
+        assert_eq!(chain.links[0].how, EdgeKind::Obstacle);
         assert!(matches!(kinds(&session, &chain).last(), Some(EventKind::NetworkCut { .. })));
-        assert!(matches!(chain.links[0].beside, Some((How::Cause, _))));
+        assert!(matches!(chain.links[0].beside, Some((EdgeKind::Cause, _))));
     }
     let count = session.trace().iter().filter(|event| is_lost(event)).count();
     assert!(count > 0, "no vote is lost");

@@ -5,7 +5,7 @@
 use proptest::prelude::*;
 use switchyard_scenario::{Step, from_text};
 use switchyard_session::exercise::{
-    Assignment, EXERCISES, Exercise, Foul, Refused, code, exercise, of_scenario, verify,
+    Assignment, EXERCISES, Exercise, Refused, RuleViolation, code, exercise, of_scenario, verify,
 };
 
 fn inputs(text: &str) -> Vec<Step> {
@@ -45,10 +45,10 @@ fn nothing_but_a_solution_has_a_code() {
     assert!(matches!(code(&exercise, &inputs[..1]), Err(Refused::Unsolved(_))), "never mended");
     let submit = r#"[{"at": "1s", "submit": {"class": "tasks", "work": "1s"}}]"#;
     let foul = |text: &str| code(&exercise, &from_text::<Vec<Step>>(text).unwrap()).unwrap_err();
-    assert_eq!(foul(submit), Refused::Foul(Foul::MayNot("submit".to_owned())));
+    assert_eq!(foul(submit), Refused::Foul(RuleViolation::MayNot("submit".to_owned())));
     let many = format!("[{}]", [r#"{"at": "1s", "pause": "n1"}"#; 3].join(","));
-    assert_eq!(foul(&many), Refused::Foul(Foul::TooMany(2)));
-    assert!(matches!(foul(r#"[{"at": "1s", "pause": "n9"}]"#), Refused::Foul(Foul::Wrong(_))));
+    assert_eq!(foul(&many), Refused::Foul(RuleViolation::TooMany(2)));
+    assert!(matches!(foul(r#"[{"at": "1s", "pause": "n9"}]"#), Refused::Foul(RuleViolation::Wrong(_))));
 }
 
 #[test]

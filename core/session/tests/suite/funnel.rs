@@ -6,7 +6,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_scenario::Scenario;
 use switchyard_session::session::Session;
-use switchyard_trace::trace::{EventKind, StopReason, Trace, Verdict, Who};
+use switchyard_trace::trace::{CandidateId, EventKind, StopReason, Trace, Verdict};
 use switchyard_world::view::{ContainerStatus, FunnelView};
 use switchyard_world::world::World;
 
@@ -148,7 +148,7 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
         assert_eq!(totals.iter().find(|(_, total)| *total == most), Some(&(node, most)), "the first of the best");
         assert_eq!(funnel.score, most);
         let first = trace.candidates(event.seq).next().unwrap();
-        assert_eq!((first.who, first.score, first.verdict), (Who::Node(node), most, Verdict::Chosen));
+        assert_eq!((first.who, first.score, first.verdict), (CandidateId::Node(node), most, Verdict::Chosen));
         seen += 1;
     }
     assert_eq!(seen, 8);

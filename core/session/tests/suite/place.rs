@@ -4,7 +4,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
 use switchyard_policies::place::Place;
 use switchyard_scenario::Scenario;
-use switchyard_trace::trace::{EventKind, Rule, Trace, Verdict, Who, Why};
+use switchyard_trace::trace::{CandidateId, DecisionReason, EventKind, Rule, Trace, Verdict};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 
@@ -71,7 +71,7 @@ fn a_decision_says_which_nodes_had_room_and_what_was_compared() {
         let Rule::Place(_) = why.rule else { continue };
         seen += 1;
         let candidates: Vec<_> = trace.candidates(event.seq).collect();
-        assert_eq!((candidates[0].who, candidates[0].verdict), (Who::Node(node), Verdict::Chosen));
+        assert_eq!((candidates[0].who, candidates[0].verdict), (CandidateId::Node(node), Verdict::Chosen));
         for other in &candidates[1..] {
             match other.verdict {
                 Verdict::Passed => assert!(other.score >= candidates[0].score, "the least is left on the chosen one"),
@@ -89,10 +89,16 @@ fn bounds(place: &str) -> (u32, u32) {
     let (_, trace) = run(&text);
     let (mut seen, mut proved) = (0, 0);
     for event in trace.iter() {
-        let EventKind::TaskAssigned { node, why: Why { rule: Rule::Place(_), .. }, .. } = event.kind else { continue };
+        let EventKind::TaskAssigned { node, why: DecisionReason { rule: Rule::Place(_), .. }, .. } = event.kind else {
+            continue;
+        };
         let candidates: Vec<_> = trace.candidates(event.seq).collect();
         let (chosen, bound) = (candidates[0], candidates[1]);
-        assert_eq!((chosen.who, chosen.verdict, bound.who), (Who::Node(node), Verdict::Chosen, Who::Bound), "{place}");
+        assert_eq!(
+            (chosen.who, chosen.verdict, bound.who),
+            (CandidateId::Node(node), Verdict::Chosen, CandidateId::Bound),
+            "{place}"
+        );
         let reached = chosen.score == bound.score;
         assert_eq!(bound.verdict, if reached { Verdict::Proved } else { Verdict::Unproved }, "{place}");
         let within = if place == "knapsack" { chosen.score <= bound.score } else { chosen.score >= bound.score };

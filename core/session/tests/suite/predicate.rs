@@ -4,7 +4,7 @@ use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
 use switchyard_session::session::{Advanced, Hit, Session, Watch};
-use switchyard_trace::predicate::{Happened, Happening, Predicate};
+use switchyard_trace::predicate::{EventCategories, EventCategory, Predicate};
 use switchyard_trace::trace::{EventKind, Fingerprint};
 use switchyard_world::expect::claims;
 use switchyard_world::view::TaskStatus;
@@ -59,16 +59,16 @@ fn sentences_say_what_is_so() {
         ("n1 busy", false),
         ("on commit", false),
     ] {
-        assert_eq!(parse(text).holds(&world, Happened::default()), holds, "{text}");
+        assert_eq!(parse(text).holds(&world, EventCategories::default()), holds, "{text}");
     }
     let same = format!("queue of w3 = {queue} and tally.completed == {done} and queue of w3 >= queue of w3");
-    assert!(parse(&same).holds(&world, Happened::default()), "{same}");
+    assert!(parse(&same).holds(&world, EventCategories::default()), "{same}");
 }
 
 #[test]
 fn and_binds_more_tightly_than_or() {
     let world = world("playground", 15_000_000);
-    let holds = |text: &str| parse(text).holds(&world, Happened::default());
+    let holds = |text: &str| parse(text).holds(&world, EventCategories::default());
     let (yes, no) = ("one leader", "two leaders");
     assert!(holds(&format!("{yes} or {no} and {no}")));
     assert!(!holds(&format!("({yes} or {no}) and {no}")));
@@ -156,7 +156,7 @@ fn a_run_stops_at_exactly_the_event() {
     session.seek(Time::ZERO);
     for nth in 1..=2 {
         let hit = stop(&mut session, "on leader change").unwrap();
-        assert!(Happening::LeaderChange.is(session.trace().get(hit.event).unwrap()), "leader change {nth}");
+        assert!(EventCategory::LeaderChange.is(session.trace().get(hit.event).unwrap()), "leader change {nth}");
     }
     assert_eq!(session.view().control_tally.offices, 1, "the second one leads and has not taken office");
 }
@@ -189,7 +189,7 @@ fn a_stop_in_the_known_past_is_the_same_stop() {
 fn the_events_before_and_after_are_found() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
     session.seek(Time(60_000_000));
-    for kind in [Happening::Completion, Happening::Commit, Happening::LeaderChange, Happening::Crash] {
+    for kind in [EventCategory::Completion, EventCategory::Commit, EventCategory::LeaderChange, EventCategory::Crash] {
         session.seek(Time(30_000_000));
         let expected: Vec<_> = session.trace().iter().filter(|event| kind.is(event)).map(|event| event.seq).collect();
         let last = session.last_known(kind).unwrap();
@@ -206,7 +206,7 @@ fn the_events_before_and_after_are_found() {
         }
     }
     session.seek(Time::ZERO);
-    assert_eq!(session.last_known(Happening::Completion), None);
+    assert_eq!(session.last_known(EventCategory::Completion), None);
 }
 
 #[test]

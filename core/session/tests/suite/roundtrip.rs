@@ -11,12 +11,13 @@ use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::Seq;
 use switchyard_base::policy::{Family, ParamKind, Policy, Stack, Value};
 use switchyard_scenario::{
-    All, Arrivals, Binding, Bounds, ChangeWay, Client, Compare, Detect, Distribution, FaultRates, Faults, Impair,
-    Input, Io, Keys, Network, NodeSpec, Place, Policies, ReadWay, Scenario, Slow, Source, Step, Submit, TaskSpec, Way,
+    All, Arrivals, Binding, Bounds, ChangeWay, Client, Compare, Detect, DirectedLink, Distribution, FaultRates, Faults,
+    Impair, Input, Io, Keys, Network, NodeSpec, Place, Policies, ReadWay, Scenario, Slow, Source, Step, Submit,
+    TaskSpec,
 };
 use switchyard_session::builtin;
 use switchyard_session::link::{self, Link};
-use switchyard_session::session::{Mark, Offshoot, Session, Tree};
+use switchyard_session::session::{Mark, Session, SharedBranch, Tree};
 
 /// Up to 30 years: beyond some 60, seconds as a 64-bit float no longer tell each microsecond.
 fn duration() -> impl Strategy<Value = Duration> {
@@ -171,7 +172,7 @@ fn step() -> impl Strategy<Value = Step> {
         policy().prop_map(Input::SetPlace),
         policy().prop_map(Input::SetPredict),
         vec(vec(text(), 0..3), 0..3).prop_map(Input::Partition),
-        (text(), text()).prop_map(|(from, to)| Input::Cut(Way { from, to })),
+        (text(), text()).prop_map(|(from, to)| Input::Cut(DirectedLink { from, to })),
         Just(Input::Heal(All::All)),
         text().prop_map(Input::Timeout),
         text().prop_map(Input::Transfer),
@@ -397,7 +398,7 @@ fn branches() -> impl Strategy<Value = Tree> {
         let branch = |(place, (name, parent, from, known_until, times)): (usize, (_, usize, Time, Time, Vec<Time>))| {
             let crash = |at| Step { at, input: Input::Crash("w2".to_owned()) };
             let parent = (place > 0).then(|| (parent % place.max(1), from));
-            Offshoot { name, parent, known_until, inputs: times.into_iter().map(crash).collect() }
+            SharedBranch { name, parent, known_until, inputs: times.into_iter().map(crash).collect() }
         };
         let present = present % count;
         let beside = beside.map(|beside| (present + beside % count) % count).filter(|beside| *beside != present);
@@ -441,7 +442,7 @@ proptest! {
 fn branches_that_do_not_hang_together_are_refused() {
     let refused = |changed: &dyn Fn(&mut Link)| {
         let mut link = Link::to(builtin::scenario("playground").unwrap());
-        let hanging = |parent| Offshoot { parent: Some((parent, Time(5))), ..Offshoot::default() };
+        let hanging = |parent| SharedBranch { parent: Some((parent, Time(5))), ..SharedBranch::default() };
         link.tree.branches.extend([hanging(0), hanging(1)]);
         changed(&mut link);
         link::decode(&link.encode()).unwrap_err().to_string().replace("the link's content is wrong: ", "")

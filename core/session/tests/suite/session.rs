@@ -4,7 +4,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::{Input, Scenario, Slow};
 use switchyard_session::session::Session;
-use switchyard_world::view::{Outcome, Span, Stretch};
+use switchyard_world::view::{Outcome, Span, TaskPhase};
 
 const SCENARIO: &str = "
 version: 1
@@ -180,7 +180,7 @@ script: [{at: 7500ms, crash: w1}]
         (span.task.0, span.stretch, span.start.0 / 100_000, span.end.unwrap().0 / 100_000, span.lane, span.outcome)
     };
     let bars: Vec<_> = session.spans().iter().map(bar).collect();
-    let (run, io) = (Stretch::Run, Stretch::Io);
+    let (run, io) = (TaskPhase::Run, TaskPhase::Io);
     assert_eq!(
         bars,
         [

@@ -2,7 +2,7 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::given::Given;
+use super::super::json_input::JsonInput;
 use super::{Bench, read_weights};
 use serde_json::Value;
 use switchyard_base::ids::NodeId;
@@ -11,7 +11,7 @@ use switchyard_policies::balance::NodeState;
 use switchyard_policies::balance::hash::{HASHES, RingHash};
 use switchyard_policies::balance::jump_hash::jump;
 use switchyard_policies::balance::ketama::POINTS;
-use switchyard_policies::balance::maglev::{self, Filler, by_name, is_prime};
+use switchyard_policies::balance::maglev::{self, TableMember, by_name, is_prime};
 use switchyard_policies::balance::ring::POINTS_MAX;
 use switchyard_policies::balance::ring_hash;
 
@@ -28,7 +28,7 @@ const SLOTS_MAX: i64 = 5_000_011;
 const STEPS_MAX: u64 = 1_000_000_000;
 
 /// `servers`, `weights` (1 each when they are not given), `keys` → `picks`.
-pub(in super::super) fn ketama(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn ketama(case: &JsonInput) -> Result<Answer, Problem> {
     let servers = texts(case, "servers", 1, HOSTS_MAX)?;
     let weights = weights(case, servers.len())?;
     let total: u64 = weights.iter().map(|weight| u64::from(*weight)).sum();
@@ -42,7 +42,7 @@ pub(in super::super) fn ketama(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// `servers`, `weights`, `keys` → `picks`.
-pub(in super::super) fn modulo_hash(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn modulo_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let servers = texts(case, "servers", 1, HOSTS_MAX)?;
     case.list("weights")?;
     let weights = weights(case, servers.len())?;
@@ -50,7 +50,7 @@ pub(in super::super) fn modulo_hash(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// The place of the server of each key.
-fn picks(case: &Given, policy: &str, servers: &[&str], weights: &[u32]) -> Result<Answer, Problem> {
+fn picks(case: &JsonInput, policy: &str, servers: &[&str], weights: &[u32]) -> Result<Answer, Problem> {
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
     bounded(case, "keys", servers.len(), keys.len() as u64)?;
     let nodes = named(servers, weights);
@@ -62,7 +62,7 @@ fn picks(case: &Given, policy: &str, servers: &[&str], weights: &[u32]) -> Resul
 
 /// `hash`, `hosts`, `minimum_ring_size`, `hashes` → `ring`, `picks`: positions and hashes, each with the place of its
 /// host. `weights` and `maximum_ring_size` may be there too.
-pub(in super::super) fn ring_hash(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let hash = case.field("hash", "a text")?;
     let name = hash.as_text()?;
     let place = HASHES.iter().position(|known| *known == name);
@@ -82,7 +82,7 @@ pub(in super::super) fn ring_hash(case: &Given) -> Result<Answer, Problem> {
         (0..).map(NodeId).zip(hosts).zip(weights).map(|((id, name), weight)| (id, name, weight)).collect();
     let ring = ring_hash::ring(function, &hosts, minimum as u64, maximum.map_or(POINTS_MAX, |most| most as u64));
     let pair = |at: u64, node: NodeId| Answer::List(vec![Answer::Text(at.to_string()), number(node.index())]);
-    let pick = |given: &Given| {
+    let pick = |given: &JsonInput| {
         let hash = given.as_u64()?;
         Ok(pair(hash, ring.walk(hash).next().expect("some host has a weight, so the ring has points")))
     };
@@ -92,7 +92,7 @@ pub(in super::super) fn ring_hash(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// `hosts`, `weights`, `M` or `offset_skip`, `M` → `table`: the place of the host of each slot.
-pub(in super::super) fn maglev(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
     let slots = case.whole("M", 2, SLOTS_MAX)? as u64;
     if !is_prime(slots) {
         return Err(case.field("M", "a prime")?.not("a prime: in others not every skip comes to every slot"));
@@ -110,29 +110,29 @@ pub(in super::super) fn maglev(case: &Given) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("table", Answer::List(table))]))
 }
 
-fn permutations(case: &Given, rows: &Given, slots: u64) -> Result<Vec<Filler>, Problem> {
+fn permutations(case: &JsonInput, rows: &JsonInput, slots: u64) -> Result<Vec<TableMember>, Problem> {
     let rows = within(case, "offset_skip", rows.items()?, 1, HOSTS_MAX)?;
     let weights = weights(case, rows.len())?;
-    let row = |(host, row): (usize, &Given)| {
+    let row = |(host, row): (usize, &JsonInput)| {
         let parts = row.items()?;
         let [offset, skip] = &parts[..] else { return Err(row.not("[offset, skip]")) };
         let last = slots as i64 - 1;
         let (offset, skip) = (offset.as_whole(0, last)? as u64, skip.as_whole(1, last)? as u64);
-        Ok(Filler { host, weight: weights[host], offset, skip })
+        Ok(TableMember { host, weight: weights[host], offset, skip })
     };
     let fillers = rows.iter().enumerate().map(row).collect::<Result<Vec<_>, _>>()?;
     Ok(fillers.into_iter().filter(|filler| filler.weight > 0).collect())
 }
 
 /// `key`, `buckets` → `bucket`.
-pub(in super::super) fn jump_hash(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn jump_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let key = case.field("key", "a whole number of 64 bits, as a text or a number")?.as_u64()?;
     let buckets = case.whole("buckets", 1, i64::from(i32::MAX))? as u32;
     Ok(Answer::Record(vec![("bucket", number(jump(key, buckets) as usize))]))
 }
 
 /// `nodes`, `keys` → `picks`: the name of each key's node.
-pub(in super::super) fn rendezvous(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> {
     let names = texts(case, "nodes", 1, HOSTS_MAX)?;
     let keys = texts(case, "keys", 0, KEYS_MAX)?;
     bounded(case, "keys", names.len() * 10, keys.len() as u64)?;
@@ -158,7 +158,7 @@ fn named(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
 }
 
 /// A weight for each of so many; 1 where none are given.
-fn weights(case: &Given, count: usize) -> Result<Vec<u32>, Problem> {
+fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
     let Some(given) = case.optional("weights")? else { return Ok(vec![1; count]) };
     let weights = given.items()?;
     match weights.len() == count {
@@ -167,29 +167,29 @@ fn weights(case: &Given, count: usize) -> Result<Vec<u32>, Problem> {
     }
 }
 
-fn list<'a>(case: &Given<'a>, key: &str, least: usize, most: usize) -> Result<Vec<Given<'a>>, Problem> {
+fn list<'a>(case: &JsonInput<'a>, key: &str, least: usize, most: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
     within(case, key, case.list(key)?, least, most)
 }
 
 fn within<'a>(
-    case: &Given,
+    case: &JsonInput,
     key: &str,
-    items: Vec<Given<'a>>,
+    items: Vec<JsonInput<'a>>,
     least: usize,
     most: usize,
-) -> Result<Vec<Given<'a>>, Problem> {
+) -> Result<Vec<JsonInput<'a>>, Problem> {
     match (least..=most).contains(&items.len()) {
         true => Ok(items),
         false => Err(case.problem_at(key, format!("expected {least} to {most} of them, not {}", items.len()))),
     }
 }
 
-fn texts<'a>(case: &Given<'a>, key: &str, least: usize, most: usize) -> Result<Vec<&'a str>, Problem> {
-    list(case, key, least, most)?.iter().map(Given::as_text).collect()
+fn texts<'a>(case: &JsonInput<'a>, key: &str, least: usize, most: usize) -> Result<Vec<&'a str>, Problem> {
+    list(case, key, least, most)?.iter().map(JsonInput::as_text).collect()
 }
 
 /// Whether so many times so many are few enough to be looked at.
-fn bounded(case: &Given, key: &str, hosts: usize, times: u64) -> Result<(), Problem> {
+fn bounded(case: &JsonInput, key: &str, hosts: usize, times: u64) -> Result<(), Problem> {
     match hosts as u64 * times <= STEPS_MAX {
         true => Ok(()),
         false => Err(case.problem_at(key, format!("{times} are too many for so many hosts"))),

@@ -2,7 +2,7 @@
 
 use super::super::Problem;
 use super::super::answer::{Answer, numbers};
-use super::super::given::Given;
+use super::super::json_input::JsonInput;
 use switchyard_policies::balance::geoproximity::central_angle;
 use switchyard_policies::balance::locality::{health, percents};
 use switchyard_policies::balance::priority_failover::loads;
@@ -16,7 +16,7 @@ const WHOLE: u64 = 100_000_000;
 const LEVELS_MAX: usize = 1_000;
 
 /// `healthy_percent` of each level → `traffic_percent` of each.
-pub(in super::super) fn priority_failover(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn priority_failover(case: &JsonInput) -> Result<Answer, Problem> {
     let levels = case.list("healthy_percent")?;
     if levels.is_empty() || levels.len() > LEVELS_MAX {
         let message = format!("expected 1 to {LEVELS_MAX} levels, not {}", levels.len());
@@ -27,14 +27,14 @@ pub(in super::super) fn priority_failover(case: &Given) -> Result<Answer, Proble
 }
 
 /// `x_available_percent` → `traffic` of regions X and Y, whose weights are 1 and 2; all of Y is available.
-pub(in super::super) fn locality_weighted(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn locality_weighted(case: &JsonInput) -> Result<Answer, Problem> {
     let available = part(&case.field("x_available_percent", "a number from 0 to 100")?)?;
     let shares = [health(available, WHOLE, FACTOR), 2 * health(WHOLE, WHOLE, FACTOR)];
     Ok(whole_numbers("traffic", &percents(&shares)))
 }
 
 /// A percentage as a part of [`WHOLE`].
-fn part(given: &Given) -> Result<u64, Problem> {
+fn part(given: &JsonInput) -> Result<u64, Problem> {
     match given.as_number()? {
         percent if (0.0..=100.0).contains(&percent) => Ok((percent * (WHOLE / 100) as f64 + 0.5) as u64),
         _ => Err(given.not("a number from 0 to 100")),
@@ -46,18 +46,18 @@ fn whole_numbers(key: &'static str, values: &[u64]) -> Answer {
 }
 
 /// `a`, `b`, `R_km` → `km`: the great-circle distance by the haversine formula.
-pub(in super::super) fn geo(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn geo(case: &JsonInput) -> Result<Answer, Problem> {
     let (a, b) = (place(case, "a")?, place(case, "b")?);
     let radius = case.positive("R_km")?;
     Ok(numbers([("km", radius * central_angle(a, b))]))
 }
 
 /// Latitude and longitude in degrees.
-fn place(case: &Given, key: &str) -> Result<[f64; 2], Problem> {
+fn place(case: &JsonInput, key: &str) -> Result<[f64; 2], Problem> {
     let place = case.field(key, "[latitude, longitude]")?;
     let parts = place.items()?;
     let [latitude, longitude] = &parts[..] else { return Err(place.not("[latitude, longitude]")) };
-    let angle = |given: &Given, max: f64| match given.as_number()? {
+    let angle = |given: &JsonInput, max: f64| match given.as_number()? {
         degrees if degrees.abs() <= max => Ok(degrees),
         _ => Err(given.not(&format!("degrees from -{max} to {max}"))),
     };

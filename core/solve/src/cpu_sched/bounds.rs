@@ -3,7 +3,7 @@
 use super::Job;
 use super::timeshare::taken;
 use crate::Problem;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_policies::queue::QueuePolicy;
 
@@ -18,7 +18,7 @@ const LOOKS_MAX: u64 = 500_000_000;
 
 /// Refuses what would take for ever, or would not end before the end of time.
 pub(super) fn check_bounds(
-    case: &Given,
+    case: &JsonInput,
     policy: &QueuePolicy,
     jobs: &[Job],
     context_switch: Duration,
@@ -95,7 +95,7 @@ fn io(jobs: &[Job]) -> (u64, u64) {
 }
 
 /// Every slice has its draw, and each draw looks at all tickets.
-fn check_draws(case: &Given, policy: &QueuePolicy, slices: u64, jobs: u64) -> Result<(), Problem> {
+fn check_draws(case: &JsonInput, policy: &QueuePolicy, slices: u64, jobs: u64) -> Result<(), Problem> {
     let draws = policy.values().integers(1).len() as u64;
     if draws < slices {
         let message = format!("{draws} draws are too few: {slices} quanta are run");
@@ -109,7 +109,7 @@ fn check_draws(case: &Given, policy: &QueuePolicy, slices: u64, jobs: u64) -> Re
 
 /// A discipline that searches its queue after every tick may not have too many of both. Returns its ticks; 0 for any other.
 pub(super) fn check_slices(
-    case: &Given,
+    case: &JsonInput,
     policy: &QueuePolicy,
     jobs: u64,
     lengths: impl Iterator<Item = Duration>,

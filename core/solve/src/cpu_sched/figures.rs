@@ -16,7 +16,7 @@ struct Figures {
 
 /// How a case is told.
 #[derive(Clone, Copy)]
-pub(super) struct Telling {
+pub(super) struct AnswerFormat {
     /// With the sum of weighted completions.
     pub weighted: bool,
     /// How many levels there are, when the trace tells them and the case does not ask for waits.
@@ -25,7 +25,7 @@ pub(super) struct Telling {
     pub scale: f64,
 }
 
-pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, telling: Telling) -> Answer {
+pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, telling: AnswerFormat) -> Answer {
     let bars = chart.merged();
     let mut first_and_last = vec![(Time::NEVER, Time::ZERO); jobs.len()];
     for bar in &bars {

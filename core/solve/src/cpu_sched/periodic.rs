@@ -9,7 +9,7 @@ use super::chart::{Bar, Chart};
 use super::{JOBS_MAX, above_zero, number, run, ticks};
 use crate::Problem;
 use crate::answer::Answer;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use crate::setting;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -34,7 +34,7 @@ struct Job {
 }
 
 /// `tasks` and `params.horizon` → `trace_start_end_task_job`, `jobs`.
-pub(super) fn solve(case: &Given, policy: &QueuePolicy, context_switch: Duration) -> Result<Answer, Problem> {
+pub(super) fn solve(case: &JsonInput, policy: &QueuePolicy, context_switch: Duration) -> Result<Answer, Problem> {
     if !["edf", "rate_monotonic", "least_laxity"].contains(&policy.key()) {
         return Err(
             case.problem_at("jobs", "missing: expected a list; periodic tasks are scheduled by edf, rm, dm or llf")
@@ -68,7 +68,7 @@ pub(super) fn solve(case: &Given, policy: &QueuePolicy, context_switch: Duration
     Ok(answer(&tasks, &jobs, &chart.merged(), horizon))
 }
 
-fn read_task(task: &Given) -> Result<Task, Problem> {
+fn read_task(task: &JsonInput) -> Result<Task, Problem> {
     let period = above_zero(&task.field("period", "a number of ticks above 0")?)?;
     let wcet = above_zero(&task.field("wcet", "a number of ticks above 0")?)?;
     let deadline = task.optional("deadline")?.map_or(Ok(period), |deadline| above_zero(&deadline))?;

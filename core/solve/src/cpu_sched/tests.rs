@@ -10,7 +10,7 @@ use crate::setting;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::rng::Rng;
-use switchyard_policies::queue::{Entrance, Item, Left, QueueDiscipline, QueuePolicy};
+use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline, QueuePolicy, RemainingWork};
 use switchyard_scenario::{Binding, Io, Scenario, Source, TaskSpec};
 use switchyard_world::world::World;
 

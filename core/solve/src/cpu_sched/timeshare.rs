@@ -5,7 +5,7 @@ use super::chart::Chart;
 use super::{Job, above_zero, number, one_or_many, ticks};
 use crate::Problem;
 use crate::answer::Answer;
-use crate::given::{Given, short};
+use crate::json_input::{JsonInput, short};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
@@ -18,7 +18,7 @@ const SHARE_MAX: i64 = 1_000_000;
 const DRAW_MAX: i64 = 1 << 53;
 
 /// The policy whose parameters are not spelt as in scenarios; `None` for any other.
-pub(super) fn policy(key: &str, params: &Given) -> Result<Option<QueuePolicy>, Problem> {
+pub(super) fn policy(key: &str, params: &JsonInput) -> Result<Option<QueuePolicy>, Problem> {
     let new = || QueuePolicy::new(key).expect("the table has it");
     Ok(Some(match key {
         "mlfq" => mlfq(new(), params)?,
@@ -39,16 +39,16 @@ pub(super) fn policy(key: &str, params: &Given) -> Result<Option<QueuePolicy>, P
     }))
 }
 
-fn quantum(params: &Given) -> Result<Value, Problem> {
+fn quantum(params: &JsonInput) -> Result<Value, Problem> {
     above_zero(&params.field("quantum", "a number of ticks above 0")?).map(Value::Duration)
 }
 
 /// The parameter under the name that cases give it, or under that of scenarios.
-fn either<'a>(params: &Given<'a>, name: &str, plain: &str) -> Result<Option<Given<'a>>, Problem> {
+fn either<'a>(params: &JsonInput<'a>, name: &str, plain: &str) -> Result<Option<JsonInput<'a>>, Problem> {
     params.optional(name)?.map_or_else(|| params.optional(plain), |given| Ok(Some(given)))
 }
 
-fn mlfq(policy: QueuePolicy, params: &Given) -> Result<QueuePolicy, Problem> {
+fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
     let ParamKind::Integer { max: most, .. } = policy.entry().params[0].kind else {
         unreachable!("levels are a number")
     };
@@ -77,7 +77,7 @@ fn mlfq(policy: QueuePolicy, params: &Given) -> Result<QueuePolicy, Problem> {
 }
 
 /// One entry for all levels, or as many as there are.
-fn of_each<'a>(given: &Given<'a>, levels: i64) -> Result<Vec<Given<'a>>, Problem> {
+fn of_each<'a>(given: &JsonInput<'a>, levels: i64) -> Result<Vec<JsonInput<'a>>, Problem> {
     let list = one_or_many(given)?;
     match !given.value().is_array() || list.len() == levels as usize {
         true => Ok(list),
@@ -86,7 +86,7 @@ fn of_each<'a>(given: &Given<'a>, levels: i64) -> Result<Vec<Given<'a>>, Problem
 }
 
 /// The quantum is a number, or words such as `1 at every level` or `2^i at level i`.
-fn feedback(policy: QueuePolicy, params: &Given) -> Result<QueuePolicy, Problem> {
+fn feedback(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
     // The book's description in words.
     params.allow(&["rule"]);
     let given = params.field("quantum", "a number of ticks, or words such as \"2^i at level i\"")?;
@@ -132,7 +132,7 @@ fn in_words(text: &str) -> Option<(Duration, i64)> {
     whole.then_some((ticks(first)?, base as i64))
 }
 
-fn lottery(policy: QueuePolicy, params: &Given) -> Result<QueuePolicy, Problem> {
+fn lottery(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
     let draws = params.list("random_draws")?.iter().map(|draw| draw.as_whole(0, DRAW_MAX)).collect::<Result<_, _>>()?;
     let mut policy = policy.with("quantum", quantum(params)?);
     policy.set("draws", Value::Integers(draws)).map_err(|message| params.problem_at("random_draws", message))?;
@@ -140,7 +140,7 @@ fn lottery(policy: QueuePolicy, params: &Given) -> Result<QueuePolicy, Problem> 
 }
 
 /// A job's tickets or weight, for the disciplines that go by them.
-pub(super) fn share(job: &Given, policy: &QueuePolicy) -> Result<Option<u32>, Problem> {
+pub(super) fn share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>, Problem> {
     let key = match policy.key() {
         "lottery" | "stride" => "tickets",
         "cfs" => "weight",
@@ -150,7 +150,7 @@ pub(super) fn share(job: &Given, policy: &QueuePolicy) -> Result<Option<u32>, Pr
 }
 
 /// Reads the I/O of every job.
-pub(super) fn read_io(params: &Given, given: &[Given], jobs: &mut [Job]) -> Result<(), Problem> {
+pub(super) fn read_io(params: &JsonInput, given: &[JsonInput], jobs: &mut [Job]) -> Result<(), Problem> {
     params.allow(&["io_time"]);
     for (job, given) in jobs.iter_mut().zip(given) {
         let every = given.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| ticks(&every))?;

@@ -2,7 +2,7 @@
 
 use super::Job;
 use crate::Problem;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 
 /// What a job counts for: as it is given, and in whole numbers that stand in the same ratio.
 #[derive(Clone, Copy)]
@@ -12,7 +12,7 @@ pub(super) struct Weight {
 }
 
 /// Reads the weight of every job.
-pub(super) fn read_weights(given: &[Given], jobs: &mut [Job]) -> Result<(), Problem> {
+pub(super) fn read_weights(given: &[JsonInput], jobs: &mut [Job]) -> Result<(), Problem> {
     const EXPECTED: &str =
         "a weight above 0, and all together whole numbers up to 1000000 when counted in some 10, 100 or 1000";
     for (job, given) in jobs.iter_mut().zip(given) {

@@ -6,7 +6,7 @@ use super::weights;
 use crate::Problem;
 use crate::answer::Answer;
 use crate::exact::{Fraction, fraction, number};
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use num_traits::{CheckedAdd, CheckedDiv, CheckedMul, Zero};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -30,7 +30,7 @@ struct Users {
 ///
 /// The user with the smallest dominant share over its weight starts its next task. A user whose next task does not fit is
 /// out, and the others go on.
-pub(crate) fn solve(case: &Given) -> Result<Answer, Problem> {
+pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let users = read(case)?;
     let weighted = case.optional("weights")?.is_some();
     let picks = users.fill(case, |user| user)?;
@@ -74,7 +74,7 @@ fn fluid(tasks: Option<Vec<Fraction>>) -> Answer {
     tasks.map_or(Answer::Nothing, |tasks| Answer::List(tasks.iter().map(text).collect()))
 }
 
-fn read(case: &Given) -> Result<Users, Problem> {
+fn read(case: &JsonInput) -> Result<Users, Problem> {
     let capacity = case.list("capacity")?;
     if capacity.is_empty() || capacity.len() > RESOURCES_MAX {
         let message = format!("expected 1 to {RESOURCES_MAX} resources, not {}", capacity.len());
@@ -105,7 +105,7 @@ fn read(case: &Given) -> Result<Users, Problem> {
 
 impl Users {
     /// Who starts a task, one after the other; `rank` says who goes first on ties.
-    fn fill(&self, case: &Given, rank: impl Fn(usize) -> usize) -> Result<Vec<usize>, Problem> {
+    fn fill(&self, case: &JsonInput, rank: impl Fn(usize) -> usize) -> Result<Vec<usize>, Problem> {
         let overflow = || case.problem("the numbers of this case have too many digits together");
         let mut left = self.capacity.clone();
         let next = |user: usize, share: Fraction| Reverse((share, rank(user), user));

@@ -2,11 +2,11 @@
 
 use crate::Problem;
 use crate::answer::Answer;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{Resources, TaskId, TenantId};
 use switchyard_base::policy::Value;
-use switchyard_policies::queue::{Entrance, Item, Left, QueuePolicy};
+use switchyard_policies::queue::{EnqueueReason, Item, QueuePolicy, RemainingWork};
 
 /// A letter for each.
 const CLIENTS_MAX: usize = 26;
@@ -20,14 +20,14 @@ const PICKS_MAX: i64 = 100_000;
 
 /// `strides`, or `tickets` and `big` (10000) → `strides`, `order`, `passes_after`. It goes on until all passes are
 /// equal again, or for `picks`.
-pub(crate) fn solve(case: &Given) -> Result<Answer, Problem> {
+pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let strides = read_strides(case)?;
     let picks = case.optional("picks")?.map_or(Ok(None), |picks| picks.as_whole(1, PICKS_MAX).map(Some))?;
     let policy = QueuePolicy::new("stride").expect("the table has it");
     let policy = policy.with("big", Value::Integer(BIG)).with("quantum", Value::Duration(QUANTUM));
     let mut queue = policy.build();
     for (place, stride) in strides.iter().enumerate() {
-        queue.enqueue(Time::ZERO, client(place, *stride), Entrance::Arrived);
+        queue.enqueue(Time::ZERO, client(place, *stride), EnqueueReason::Arrived);
     }
     let (mut order, mut passes) = (String::new(), vec![0; strides.len()]);
     while picks
@@ -41,7 +41,7 @@ pub(crate) fn solve(case: &Given) -> Result<Answer, Problem> {
         let ran = Item { done: item.done + QUANTUM, ..item };
         order.push(char::from(b'A' + item.task.0 as u8));
         passes[item.task.index()] = queue.key(Time::ZERO, &ran);
-        queue.enqueue(Time::ZERO, ran, Entrance::Expired);
+        queue.enqueue(Time::ZERO, ran, EnqueueReason::Expired);
     }
     let numbers = |list: &[i64]| Answer::List(list.iter().map(|number| Answer::Number(*number as f64)).collect());
     Ok(Answer::Record(vec![
@@ -53,7 +53,7 @@ pub(crate) fn solve(case: &Given) -> Result<Answer, Problem> {
 
 const QUANTUM: Duration = Duration(1);
 
-fn read_strides(case: &Given) -> Result<Vec<i64>, Problem> {
+fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
     let tickets = case.optional("tickets")?;
     let given = match &tickets {
         Some(tickets) => tickets.items()?,
@@ -67,7 +67,7 @@ fn read_strides(case: &Given) -> Result<Vec<i64>, Problem> {
         return given.iter().map(|stride| stride.as_whole(1, STRIDE_MAX)).collect();
     }
     let big = case.optional("big")?.map_or(Ok(10_000), |big| big.as_whole(1, 1_000_000_000_000))?;
-    let stride = |tickets: &Given| {
+    let stride = |tickets: &JsonInput| {
         let stride = big / tickets.as_whole(1, big)?;
         match stride <= STRIDE_MAX {
             true => Ok(stride),
@@ -86,7 +86,7 @@ fn client(place: usize, stride: i64) -> Item {
         work: Duration::LONGEST,
         remaining: Duration::LONGEST,
         done: Duration::ZERO,
-        left: Left::new(Duration::LONGEST),
+        left: RemainingWork::new(Duration::LONGEST),
         priority: 0,
         deadline: Time::NEVER,
         weight: (BIG / stride) as u32,

@@ -8,7 +8,7 @@
 use super::USERS_MAX;
 use crate::Problem;
 use crate::answer::Answer;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 
 const ITERATIONS: usize = 25;
 /// Hadoop counts in 64 bits; so far a double tells whole numbers apart.
@@ -37,7 +37,7 @@ impl Queue {
 }
 
 /// `total`, `queues` with `min`, `max` (null for none) and `weight` → `shares`.
-pub(crate) fn solve(case: &Given) -> Result<Answer, Problem> {
+pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let total = case.whole("total", 0, MOST)?;
     let queues = case.list("queues")?;
     if queues.len() > USERS_MAX {
@@ -52,7 +52,7 @@ pub(crate) fn solve(case: &Given) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("shares", Answer::List(shares))]))
 }
 
-fn read(queue: &Given) -> Result<Queue, Problem> {
+fn read(queue: &JsonInput) -> Result<Queue, Problem> {
     let min = queue.optional("min")?.map_or(Ok(0), |min| min.as_whole(0, MOST))?;
     let max = queue.optional("max")?.map_or(Ok(i64::from(i32::MAX).max(MOST)), |max| max.as_whole(0, MOST))?;
     let weight = queue.field("weight", "a number from 0 up")?;

@@ -3,7 +3,7 @@
 use super::{expect, found, read};
 use crate::Problem;
 use crate::answer::Answer;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use switchyard_algorithms::kube::hpa::{self, Measured, Tolerance, Usage};
 
 const AMOUNT_MAX: i64 = 1 << 53;
@@ -11,7 +11,7 @@ const AMOUNT_MAX: i64 = 1 << 53;
 /// `metric`, `current_replicas` and, by the metric: `target_percent` and `pods`; `target` and `values`, one for each pod
 /// (null for a pod without metrics); `target`, `values` and `ready_replicas`, or `target` and `values` for values that
 /// belong to no pod, which are added → how many pods there should be.
-pub(crate) fn hpa(case: &Given) -> Result<Answer, Problem> {
+pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     let metric = case.field("metric", "a text")?;
     let current = count(case, "current_replicas")?;
     let tolerance = tolerance(case)?;
@@ -22,7 +22,7 @@ pub(crate) fn hpa(case: &Given) -> Result<Answer, Problem> {
             hpa::by_utilization(current, target, &pods, tolerance).map_err(|invalid| found(case, &invalid))?
         }
         "pods value" => {
-            let value = |given: &Given| match given.value().is_null() {
+            let value = |given: &JsonInput| match given.value().is_null() {
                 true => Ok(Usage::Ready(None)),
                 false => Ok(Usage::Ready(Some(given.as_whole(0, AMOUNT_MAX)?))),
             };
@@ -37,7 +37,7 @@ pub(crate) fn hpa(case: &Given) -> Result<Answer, Problem> {
     Ok(expect(Answer::Number(f64::from(desired))))
 }
 
-fn measured(given: &Given) -> Result<Measured, Problem> {
+fn measured(given: &JsonInput) -> Result<Measured, Problem> {
     #[derive(Clone, Copy)]
     enum State {
         Ready,
@@ -67,15 +67,15 @@ fn measured(given: &Given) -> Result<Measured, Problem> {
     Ok(Measured { request, usage })
 }
 
-fn count(case: &Given, key: &str) -> Result<u32, Problem> {
+fn count(case: &JsonInput, key: &str) -> Result<u32, Problem> {
     Ok(case.whole(key, 0, i64::from(i32::MAX))? as u32)
 }
 
-fn target(case: &Given) -> Result<u64, Problem> {
+fn target(case: &JsonInput) -> Result<u64, Problem> {
     Ok(case.whole("target", 1, AMOUNT_MAX)? as u64)
 }
 
-fn sum(case: &Given) -> Result<u64, Problem> {
+fn sum(case: &JsonInput) -> Result<u64, Problem> {
     let values = case.list("values")?;
     let values = values.iter().map(|value| Ok(value.as_whole(0, AMOUNT_MAX)? as u64)).collect::<Result<Vec<_>, _>>()?;
     match values.is_empty() {
@@ -84,7 +84,7 @@ fn sum(case: &Given) -> Result<u64, Problem> {
     }
 }
 
-fn tolerance(case: &Given) -> Result<Tolerance, Problem> {
+fn tolerance(case: &JsonInput) -> Result<Tolerance, Problem> {
     let Some(given) = case.optional("tolerance")? else { return Ok(Tolerance::default()) };
     match given.as_number()? {
         both if (0.0..1.0).contains(&both) => Ok(Tolerance { up: both, down: both }),

@@ -3,14 +3,14 @@
 use super::{Bench, all_but, found, read};
 use crate::Problem;
 use crate::answer::Answer;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use switchyard_algorithms::kube::{
     Filter, Node, NodeAffinity, NodePolicy, Plugin, PodTemplate, Profile, SpreadConstraint, WhenUnsatisfiable,
 };
 
 /// `pod_labels`, `pod_terms`, `existing` pods with labels and terms, `nodes` with labels, `hard_pod_affinity_weight` →
 /// the score of each node, or whether it takes the pod.
-pub(crate) fn interpod_affinity(case: &Given) -> Result<Answer, Problem> {
+pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let is_score = match plugin.as_text()? {
         "InterPodAffinity score" => true,
@@ -47,7 +47,7 @@ fn pod(namespace: String, labels: switchyard_algorithms::kube::Labels, terms: re
 
 /// `constraints`, `pods` and `candidate_nodes` with `other_nodes` → the score of each candidate; or `pod_labels`,
 /// `constraints`, `pods`, `nodes`, `nodes_excluded_by_affinity` → whether each node takes the pod.
-pub(crate) fn topology_spread(case: &Given) -> Result<Answer, Problem> {
+pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let is_score = match plugin.as_text()? {
         "PodTopologySpread score" => true,
@@ -99,10 +99,10 @@ pub(crate) fn topology_spread(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// `max_skew`, `topology`, `selector`, `min_domains`, and the policies as manifests name them.
-fn constraint(given: &Given, when_unsatisfiable: WhenUnsatisfiable) -> Result<SpreadConstraint, Problem> {
+fn constraint(given: &JsonInput, when_unsatisfiable: WhenUnsatisfiable) -> Result<SpreadConstraint, Problem> {
     let policies = [("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)];
     let policy =
-        |key, default| given.optional(key)?.map_or(Ok(default), |policy: Given| read::choice(&policy, &policies));
+        |key, default| given.optional(key)?.map_or(Ok(default), |policy: JsonInput| read::choice(&policy, &policies));
     let min_domains =
         given.optional("min_domains")?.map(|domains| domains.as_whole(1, i64::from(u32::MAX))).transpose()?;
     Ok(SpreadConstraint {
@@ -121,7 +121,7 @@ fn constraint(given: &Given, when_unsatisfiable: WhenUnsatisfiable) -> Result<Sp
 }
 
 /// An object of nodes with their labels.
-fn add_nodes(bench: &mut Bench, nodes: &Given) -> Result<(), Problem> {
+fn add_nodes(bench: &mut Bench, nodes: &JsonInput) -> Result<(), Problem> {
     for (name, labels) in nodes.fields()? {
         bench.add(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
     }

@@ -1,7 +1,7 @@
 //! Parsing of cases: labels, selectors, taints, tolerations, terms, quantities.
 
 use crate::Problem;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use switchyard_algorithms::kube::{
     Container, Effect, Labels, NodeTerm, Operator, PodTerm, Quantities, Requirement, Selector, Taint, Toleration,
     TolerationOperator, Weighted,
@@ -11,21 +11,21 @@ use switchyard_base::order::Gather as _;
 /// The most that one thing can have or want of a resource.
 const QUANTITY_MAX: i64 = 1 << 53;
 
-pub(super) fn labels(given: &Given) -> Result<Labels, Problem> {
+pub(super) fn labels(given: &JsonInput) -> Result<Labels, Problem> {
     given.fields()?.into_iter().map(|(key, value)| Ok((key, value.as_text()?.to_owned()))).try_gather()
 }
 
 /// The labels under `labels`; none when they are not there.
-pub(super) fn labels_of(given: &Given) -> Result<Labels, Problem> {
+pub(super) fn labels_of(given: &JsonInput) -> Result<Labels, Problem> {
     given.optional("labels")?.map_or_else(|| Ok(Labels::new()), |given| labels(&given))
 }
 
 /// A list of `[key, operator, values]`.
-pub(super) fn selector(given: &Given) -> Result<Selector, Problem> {
+pub(super) fn selector(given: &JsonInput) -> Result<Selector, Problem> {
     given.items()?.iter().map(requirement).collect()
 }
 
-fn requirement(given: &Given) -> Result<Requirement, Problem> {
+fn requirement(given: &JsonInput) -> Result<Requirement, Problem> {
     let parts = given.items()?;
     let (key, operator, values) = match &parts[..] {
         [key, operator] => (key, operator, Vec::new()),
@@ -36,12 +36,12 @@ fn requirement(given: &Given) -> Result<Requirement, Problem> {
     Requirement::new(key.as_text()?, operator, values).map_err(|invalid| given.problem(invalid.to_string()))
 }
 
-pub(super) fn texts(given: &Given) -> Result<Vec<String>, Problem> {
+pub(super) fn texts(given: &JsonInput) -> Result<Vec<String>, Problem> {
     given.items()?.iter().map(|text| Ok(text.as_text()?.to_owned())).collect()
 }
 
 /// One of some words.
-pub(super) fn choice<T: Copy>(given: &Given, known: &[(&str, T)]) -> Result<T, Problem> {
+pub(super) fn choice<T: Copy>(given: &JsonInput, known: &[(&str, T)]) -> Result<T, Problem> {
     let word = given.as_text()?;
     let found = known.iter().find(|(name, _)| *name == word);
     found.map(|(_, what)| *what).ok_or_else(|| {
@@ -50,8 +50,8 @@ pub(super) fn choice<T: Copy>(given: &Given, known: &[(&str, T)]) -> Result<T, P
     })
 }
 
-pub(super) fn taints(given: &Given) -> Result<Vec<Taint>, Problem> {
-    let taint = |given: &Given| {
+pub(super) fn taints(given: &JsonInput) -> Result<Vec<Taint>, Problem> {
+    let taint = |given: &JsonInput| {
         let key = given.text("key")?.to_owned();
         let value = text_or_nothing(given, "value")?;
         Ok(Taint { key, value, effect: choice(&given.field("effect", "a text")?, &Effect::ALL)? })
@@ -59,9 +59,9 @@ pub(super) fn taints(given: &Given) -> Result<Vec<Taint>, Problem> {
     given.items()?.iter().map(taint).collect()
 }
 
-pub(super) fn tolerations(given: &Given) -> Result<Vec<Toleration>, Problem> {
+pub(super) fn tolerations(given: &JsonInput) -> Result<Vec<Toleration>, Problem> {
     use TolerationOperator::{Equal, Exists, Gt, Lt};
-    let toleration = |given: &Given| {
+    let toleration = |given: &JsonInput| {
         let operator = given.optional("operator")?;
         let operators = [("Equal", Equal), ("Exists", Exists), ("Lt", Lt), ("Gt", Gt), ("", Equal)];
         let effect = given.optional("effect")?.filter(|effect| effect.value() != "");
@@ -79,13 +79,13 @@ pub(super) fn tolerations(given: &Given) -> Result<Vec<Toleration>, Problem> {
     given.items()?.iter().map(toleration).collect()
 }
 
-fn text_or_nothing(given: &Given, key: &str) -> Result<String, Problem> {
+fn text_or_nothing(given: &JsonInput, key: &str) -> Result<String, Problem> {
     given.optional(key)?.map_or_else(|| Ok(String::new()), |text| Ok(text.as_text()?.to_owned()))
 }
 
 /// A list of `{weight, match}`.
-pub(super) fn preferred_nodes(given: &Given) -> Result<Vec<Weighted<NodeTerm>>, Problem> {
-    let preferred = |given: &Given| {
+pub(super) fn preferred_nodes(given: &JsonInput) -> Result<Vec<Weighted<NodeTerm>>, Problem> {
+    let preferred = |given: &JsonInput| {
         let labels = selector(&given.field("match", "a list")?)?;
         Ok(Weighted { weight: weight(given)?, term: NodeTerm { labels, ..NodeTerm::default() } })
     };
@@ -93,12 +93,12 @@ pub(super) fn preferred_nodes(given: &Given) -> Result<Vec<Weighted<NodeTerm>>, 
 }
 
 /// A list of selectors.
-pub(super) fn node_terms(given: &Given) -> Result<Vec<NodeTerm>, Problem> {
-    let term = |given: &Given| Ok(NodeTerm { labels: selector(given)?, ..NodeTerm::default() });
+pub(super) fn node_terms(given: &JsonInput) -> Result<Vec<NodeTerm>, Problem> {
+    let term = |given: &JsonInput| Ok(NodeTerm { labels: selector(given)?, ..NodeTerm::default() });
     given.items()?.iter().map(term).collect()
 }
 
-fn weight(given: &Given) -> Result<i32, Problem> {
+fn weight(given: &JsonInput) -> Result<i32, Problem> {
     Ok(given.whole("weight", 0, 100)? as i32)
 }
 
@@ -112,11 +112,11 @@ pub(super) struct Terms {
 }
 
 /// A list of `{kind, weight, match, topology}`.
-pub(super) fn terms(given: &Given) -> Result<Terms, Problem> {
+pub(super) fn terms(given: &JsonInput) -> Result<Terms, Problem> {
     let mut terms = Terms::default();
     for given in given.items()? {
         let (is_anti, is_required) = kind(&given)?;
-        let selector = |key| given.optional(key)?.map(|given: Given| selector(&given)).transpose();
+        let selector = |key| given.optional(key)?.map(|given: JsonInput| selector(&given)).transpose();
         let term = PodTerm {
             selector: selector("match")?,
             topology_key: topology(&given)?,
@@ -135,7 +135,7 @@ pub(super) fn terms(given: &Given) -> Result<Terms, Problem> {
 }
 
 /// The label of nodes that makes domains.
-pub(super) fn topology(given: &Given) -> Result<String, Problem> {
+pub(super) fn topology(given: &JsonInput) -> Result<String, Problem> {
     let topology = given.field("topology", "the name of a label")?;
     match topology.as_text()? {
         "" => Err(topology.not("the name of a label")),
@@ -144,7 +144,7 @@ pub(super) fn topology(given: &Given) -> Result<String, Problem> {
 }
 
 /// Whether a term keeps away, and whether it says that it is required.
-fn kind(given: &Given) -> Result<(bool, bool), Problem> {
+fn kind(given: &JsonInput) -> Result<(bool, bool), Problem> {
     let kind = given.field("kind", "a text")?;
     let word = kind.as_text()?.to_lowercase();
     let is = |words: &[&str]| words.iter().any(|part| word.contains(part));
@@ -156,7 +156,7 @@ fn kind(given: &Given) -> Result<(bool, bool), Problem> {
 }
 
 /// A container that requests these quantities; no container when there are none.
-pub(super) fn containers(given: &Given) -> Result<Vec<Container>, Problem> {
+pub(super) fn containers(given: &JsonInput) -> Result<Vec<Container>, Problem> {
     let container = |requests| Container { requests, ..Container::default() };
     if let Some(containers) = given.optional("containers")? {
         return containers.items()?.iter().map(|given| Ok(container(quantities(given)?))).collect();
@@ -165,13 +165,13 @@ pub(super) fn containers(given: &Given) -> Result<Vec<Container>, Problem> {
     Ok(if requests.is_empty() { Vec::new() } else { vec![container(requests)] })
 }
 
-pub(super) fn quantities(given: &Given) -> Result<Quantities, Problem> {
+pub(super) fn quantities(given: &JsonInput) -> Result<Quantities, Problem> {
     given.fields()?.into_iter().map(|(resource, amount)| Ok((resource, amount.as_whole(0, QUANTITY_MAX)?))).try_gather()
 }
 
 /// A list of points, each two numbers.
-pub(super) fn points(given: &Given) -> Result<Vec<(i64, i64)>, Problem> {
-    let point = |given: &Given| match &given.items()?[..] {
+pub(super) fn points(given: &JsonInput) -> Result<Vec<(i64, i64)>, Problem> {
+    let point = |given: &JsonInput| match &given.items()?[..] {
         [x, y] => Ok((x.as_whole(-1_000_000, 1_000_000)?, y.as_whole(-1_000_000, 1_000_000)?)),
         _ => Err(given.not("[utilization, score]")),
     };
@@ -179,8 +179,8 @@ pub(super) fn points(given: &Given) -> Result<Vec<(i64, i64)>, Problem> {
 }
 
 /// A list of `[resource, weight]`.
-pub(super) fn weighted_resources(given: &Given) -> Result<Vec<(String, i64)>, Problem> {
-    let resource = |given: &Given| match &given.items()?[..] {
+pub(super) fn weighted_resources(given: &JsonInput) -> Result<Vec<(String, i64)>, Problem> {
+    let resource = |given: &JsonInput| match &given.items()?[..] {
         [resource, weight] => Ok((resource.as_text()?.to_owned(), weight.as_whole(1, 100)?)),
         _ => Err(given.not("[resource, weight]")),
     };
@@ -188,12 +188,12 @@ pub(super) fn weighted_resources(given: &Given) -> Result<Vec<(String, i64)>, Pr
 }
 
 /// The labels of namespaces, when a case says anything of them.
-pub(super) fn namespaces(given: &Given) -> Result<Vec<(String, Labels)>, Problem> {
+pub(super) fn namespaces(given: &JsonInput) -> Result<Vec<(String, Labels)>, Problem> {
     let Some(namespaces) = given.optional("namespaces")? else { return Ok(Vec::new()) };
     namespaces.fields()?.into_iter().map(|(name, given)| Ok((name, labels(&given)?))).collect()
 }
 
 /// The namespace of a pod; `default` when it says nothing.
-pub(super) fn namespace(given: &Given) -> Result<String, Problem> {
+pub(super) fn namespace(given: &JsonInput) -> Result<String, Problem> {
     given.optional("namespace")?.map_or_else(|| Ok("default".to_owned()), |name| Ok(name.as_text()?.to_owned()))
 }

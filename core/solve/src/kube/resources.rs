@@ -3,13 +3,13 @@
 use super::{Bench, found, read};
 use crate::Problem;
 use crate::answer::Answer;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use switchyard_algorithms::kube::{BrokenLinear, Filter, Node, Plugin, PodTemplate, Profile, Strategy};
 
 /// `pod`, `nodes`, `existing`, `resources` with their weights, `shape` for a ratio → the score of each node.
 ///
 /// Quantities given for a pod are those of its one container; a pod without any has no container.
-pub(crate) fn noderesources(case: &Given) -> Result<Answer, Problem> {
+pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
     let plugin = case.field("plugin", "a text")?;
     let resources = read::weighted_resources(&case.field("resources", "a list")?)?;
     let names = resources.iter().map(|(name, _)| name.clone()).collect();
@@ -53,7 +53,7 @@ pub(crate) fn noderesources(case: &Given) -> Result<Answer, Problem> {
 
 /// `pod`, `node_capacity_cpu`, `nodes` with their pods → `node`, and `victims` by name, the most important first. When
 /// there is no such node, it is null.
-pub(crate) fn preemption(case: &Given) -> Result<Answer, Problem> {
+pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("node_capacity_cpu", "a whole number")?.as_whole(0, 1 << 53)?;
     let mut bench = Bench::new(case, Profile::default())?;
     let mut names = Vec::new();
@@ -80,7 +80,7 @@ pub(crate) fn preemption(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// A pod with a priority that takes some CPU.
-fn pod(given: &Given) -> Result<PodTemplate, Problem> {
+fn pod(given: &JsonInput) -> Result<PodTemplate, Problem> {
     let priority = given.whole("priority", i64::from(i32::MIN), i64::from(i32::MAX))? as i32;
     let cpu = given.whole("cpu", 0, 1 << 53)?;
     let requests = [("cpu".to_owned(), cpu)].into();

@@ -2,7 +2,7 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::given::Given;
+use super::super::json_input::JsonInput;
 use super::amount::Unit;
 use super::{numbers, rows};
 use switchyard_algorithms::optimize::Budget;
@@ -14,7 +14,7 @@ const JOBS_MAX: i64 = 400;
 
 /// `agents`, `jobs` (how many), `profit_or_cost`, `consumption` (lists by agent), `capacity` → `optimum_min`,
 /// `optimum_max`: the least cost and the most profit; `null` when the jobs do not fit.
-pub(in super::super) fn generalized_assignment(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn generalized_assignment(case: &JsonInput) -> Result<Answer, Problem> {
     let agents = case.whole("agents", 1, AGENTS_MAX)? as usize;
     let jobs = case.whole("jobs", 0, JOBS_MAX)? as usize;
     let worth = rows(case, "profit_or_cost", agents, jobs)?;

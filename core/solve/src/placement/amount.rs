@@ -2,7 +2,7 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::given::Given;
+use super::super::json_input::JsonInput;
 
 /// The largest whole amount: 2⁵³, up to which every JSON reader agrees. A thousand of them fit 63 bits.
 const WHOLE_MAX: i64 = 1 << 53;
@@ -21,13 +21,13 @@ pub(super) enum Unit {
 
 impl Unit {
     /// Ones when all of these are whole.
-    pub(super) fn of<'a, 'b: 'a>(amounts: impl IntoIterator<Item = &'a Given<'b>>) -> Self {
-        let decimal = |given: &Given| given.value().as_f64().is_some_and(|number| number != number.trunc());
+    pub(super) fn of<'a, 'b: 'a>(amounts: impl IntoIterator<Item = &'a JsonInput<'b>>) -> Self {
+        let decimal = |given: &JsonInput| given.value().as_f64().is_some_and(|number| number != number.trunc());
         if amounts.into_iter().any(decimal) { Self::Millionth } else { Self::One }
     }
 
     /// An amount, not below 0.
-    pub(super) fn read(self, given: &Given) -> Result<u64, Problem> {
+    pub(super) fn read(self, given: &JsonInput) -> Result<u64, Problem> {
         match self {
             Self::One => Ok(given.as_whole(0, WHOLE_MAX)? as u64),
             Self::Millionth => {
@@ -42,7 +42,7 @@ impl Unit {
         }
     }
 
-    pub(super) fn read_all(self, given: &[Given]) -> Result<Vec<u64>, Problem> {
+    pub(super) fn read_all(self, given: &[JsonInput]) -> Result<Vec<u64>, Problem> {
         given.iter().map(|given| self.read(given)).collect()
     }
 

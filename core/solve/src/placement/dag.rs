@@ -2,7 +2,7 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::given::{Given, short};
+use super::super::json_input::{JsonInput, short};
 use super::amount::Unit;
 use super::{PLACES_MAX, THINGS_MAX, list, row};
 use serde_json::{Map, json};
@@ -19,7 +19,7 @@ const CONDITIONS: [&str; 3] = ["service_started", "service_healthy", "service_co
 
 /// `computation` (by task and processor), `edges` (from, to, data; tasks count from 1) → `rank_u`, `order`,
 /// `schedule` (task: start, finish, processor), `makespan`.
-pub(in super::super) fn heft(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
     let computation = list(case, "computation", THINGS_MAX)?;
     let times = computation.iter().map(row).collect::<Result<Vec<_>, _>>()?;
     let processors = times.first().map_or(0, Vec::len);
@@ -58,10 +58,10 @@ pub(in super::super) fn heft(case: &Given) -> Result<Answer, Problem> {
 }
 
 /// From, to, counted from 0, and the data.
-fn edge_parts<'a>(edge: &Given<'a>, tasks: usize) -> Result<(usize, usize, Given<'a>), Problem> {
+fn edge_parts<'a>(edge: &JsonInput<'a>, tasks: usize) -> Result<(usize, usize, JsonInput<'a>), Problem> {
     let parts = edge.items()?;
     let [from, to, data] = &parts[..] else { return Err(edge.not("[from, to, data]")) };
-    let task = |given: &Given| match tasks {
+    let task = |given: &JsonInput| match tasks {
         0 => Err(given.problem("there are no tasks")),
         tasks => Ok(given.as_whole(1, tasks as i64)? as usize - 1),
     };
@@ -70,7 +70,7 @@ fn edge_parts<'a>(edge: &Given<'a>, tasks: usize) -> Result<(usize, usize, Given
 
 /// `services`, `depends_on` (service → list), `conditions` (service → service → condition) → `start_waves`,
 /// `lexicographic_topological_order`. A cycle is an error that names it.
-pub(in super::super) fn start_order(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem> {
     let services = list(case, "services", THINGS_MAX)?;
     let mut names = BTreeMap::new();
     for service in &services {
@@ -82,7 +82,7 @@ pub(in super::super) fn start_order(case: &Given) -> Result<Answer, Problem> {
     for (place, (_, number)) in names.iter_mut().enumerate() {
         *number = place;
     }
-    let known = |given: &Given, name: &str| {
+    let known = |given: &JsonInput, name: &str| {
         names.get(name).copied().ok_or_else(|| given.problem(format!("there is no service {}", short(name))))
     };
     let mut needs = vec![Vec::new(); names.len()];
@@ -118,7 +118,7 @@ pub(in super::super) fn start_order(case: &Given) -> Result<Answer, Problem> {
     ]))
 }
 
-fn fields<'a>(case: &Given<'a>, key: &str) -> Result<Vec<(String, Given<'a>)>, Problem> {
+fn fields<'a>(case: &JsonInput<'a>, key: &str) -> Result<Vec<(String, JsonInput<'a>)>, Problem> {
     case.field(key, "an object")?.fields()
 }
 

@@ -2,12 +2,12 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::given::Given;
+use super::super::json_input::JsonInput;
 use super::amount::Unit;
 use switchyard_algorithms::optimize::{Budget, knapsack as search};
 
 /// `capacity`, `weights`, `profits` → `optimum`, `selection`: 1 for every item that is taken, else 0.
-pub(in super::super) fn knapsack(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let weights = super::numbers(case, "weights", super::THINGS_MAX)?;
     let profits = super::numbers(case, "profits", super::THINGS_MAX)?;

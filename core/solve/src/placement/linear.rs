@@ -2,7 +2,7 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::given::Given;
+use super::super::json_input::JsonInput;
 use super::{PLACES_MAX, list, rows};
 use serde_json::Value;
 use switchyard_algorithms::optimize::linear::{self, Illconditioned, Program, Relation, Row, Sense};
@@ -12,7 +12,7 @@ use switchyard_algorithms::optimize::linear::{self, Illconditioned, Program, Rel
 ///
 /// `bounds` may be `x>=0`, as without it, or a list of `[low, high]`, null for none, one pair for each variable or
 /// one for all. `A_eq` and `b_eq` may add equalities.
-pub(in super::super) fn program(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn program(case: &JsonInput) -> Result<Answer, Problem> {
     let sense = case.field("sense", "max or min")?;
     let sense = match sense.as_text()? {
         "max" => Sense::Maximise,
@@ -38,12 +38,12 @@ pub(in super::super) fn program(case: &Given) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("optimum", optimum), ("x", x)]))
 }
 
-fn numbers(given: &[Given]) -> Result<Vec<f64>, Problem> {
-    given.iter().map(Given::as_number).collect()
+fn numbers(given: &[JsonInput]) -> Result<Vec<f64>, Problem> {
+    given.iter().map(JsonInput::as_number).collect()
 }
 
 fn constraints(
-    case: &Given,
+    case: &JsonInput,
     left: &str,
     right: &str,
     relation: Relation,
@@ -55,7 +55,7 @@ fn constraints(
     rows.map(|(row, limit)| Ok(Row { coefficients: numbers(row)?, relation, limit })).collect()
 }
 
-fn bounds(case: &Given, variables: usize) -> Result<Vec<(f64, f64)>, Problem> {
+fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem> {
     let Some(bounds) = case.optional("bounds")? else { return Ok(vec![(0.0, f64::INFINITY); variables]) };
     if let Some(text) = bounds.value().as_str() {
         return match text.replace(' ', "").as_str() {
@@ -64,7 +64,7 @@ fn bounds(case: &Given, variables: usize) -> Result<Vec<(f64, f64)>, Problem> {
         };
     }
     let items = bounds.items()?;
-    let is_end = |end: &Given| end.value().is_number() || end.value().is_null();
+    let is_end = |end: &JsonInput| end.value().is_number() || end.value().is_null();
     if items.len() == 2 && items.iter().all(is_end) {
         return Ok(vec![pair(&bounds)?; variables]);
     }
@@ -76,9 +76,9 @@ fn bounds(case: &Given, variables: usize) -> Result<Vec<(f64, f64)>, Problem> {
 }
 
 /// `[low, high]`, null for none.
-fn pair(given: &Given) -> Result<(f64, f64), Problem> {
+fn pair(given: &JsonInput) -> Result<(f64, f64), Problem> {
     let ends = given.items()?;
     let [low, high] = &ends[..] else { return Err(given.not("[low, high]")) };
-    let end = |end: &Given, none: f64| if end.value().is_null() { Ok(none) } else { end.as_number() };
+    let end = |end: &JsonInput, none: f64| if end.value().is_null() { Ok(none) } else { end.as_number() };
     Ok((end(low, f64::NEG_INFINITY)?, end(high, f64::INFINITY)?))
 }

@@ -2,7 +2,7 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::given::Given;
+use super::super::json_input::JsonInput;
 use super::amount::Unit;
 use super::{THINGS_MAX, list, numbers, places, row, whole};
 use serde_json::Value;
@@ -14,7 +14,7 @@ use switchyard_algorithms::optimize::{Budget, bin_packing, vector_packing};
 const RESOURCES_MAX: usize = 8;
 
 /// `capacity`, `items` → `optimum` (the fewest bins found), `proved`, `heuristics`.
-pub(in super::super) fn bin_packing_1d(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
     let given = numbers(case, "items", THINGS_MAX)?;
     let unit = Unit::of(given.iter().chain([&capacity]));
@@ -44,7 +44,7 @@ pub(in super::super) fn bin_packing_1d(case: &Given) -> Result<Answer, Problem> 
 }
 
 /// `capacity`, `items` (lists of as many numbers) → `optimum`, `assignment` (the bin of each item), `heuristics`.
-pub(in super::super) fn vector_bin_packing(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = numbers(case, "capacity", RESOURCES_MAX)?;
     if capacity.is_empty() {
         return Err(case.problem_at("capacity", "expected at least one number"));
@@ -59,7 +59,7 @@ pub(in super::super) fn vector_bin_packing(case: &Given) -> Result<Answer, Probl
     // Each resource in its own unit: cpu may be in decimals when memory is not.
     let unit = |resource: usize| Unit::of(demands.iter().map(|item| &item[resource]).chain([&capacity[resource]]));
     let units: Vec<Unit> = (0..capacity.len()).map(unit).collect();
-    let read = |amounts: &[Given]| -> Result<Vec<u64>, Problem> {
+    let read = |amounts: &[JsonInput]| -> Result<Vec<u64>, Problem> {
         units.iter().zip(amounts).map(|(unit, amount)| unit.read(amount)).collect()
     };
     let capacity = read(&capacity)?;
@@ -93,13 +93,13 @@ fn heuristics(items: &[Vec<u64>], capacity: &[u64], rules: &[(&'static str, Fit,
     Answer::Record(rules.iter().map(|rule| (rule.0, needed(rule))).collect())
 }
 
-fn too_large(item: &Given) -> Problem {
+fn too_large(item: &JsonInput) -> Problem {
     item.problem("this item is larger than a bin")
 }
 
 /// `nodes` (`cpu`, `mem`, `cost`), `items` (`cpu`, `mem`), `anti_affinity_pairs` → `min_cost`, `feasible`,
 /// `assignment` (the node of each item). The cost and the assignment are null when it cannot be done.
-pub(in super::super) fn heterogeneous_min_cost(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answer, Problem> {
     let given_nodes = list(case, "nodes", min_cost::NODES_MAX)?;
     let given_items = list(case, "items", min_cost::ITEMS_MAX)?;
     let mut capacities = vec![Vec::new(); given_nodes.len()];
@@ -135,15 +135,15 @@ pub(in super::super) fn heterogeneous_min_cost(case: &Given) -> Result<Answer, P
 }
 
 /// One field of each.
-fn column<'a>(of: &[Given<'a>], key: &str) -> Result<Vec<Given<'a>>, Problem> {
+fn column<'a>(of: &[JsonInput<'a>], key: &str) -> Result<Vec<JsonInput<'a>>, Problem> {
     of.iter().map(|thing| thing.field(key, "a number")).collect()
 }
 
 /// Two items that may not share a node.
-fn apart(pair: &Given, items: usize) -> Result<(usize, usize), Problem> {
+fn apart(pair: &JsonInput, items: usize) -> Result<(usize, usize), Problem> {
     let ends = pair.items()?;
     let [a, b] = &ends[..] else { return Err(pair.not("two items")) };
-    let item = |given: &Given| match items {
+    let item = |given: &JsonInput| match items {
         0 => Err(given.problem("there are no items")),
         items => Ok(given.as_whole(0, items as i64 - 1)? as usize),
     };

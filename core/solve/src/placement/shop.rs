@@ -2,7 +2,7 @@
 
 use super::super::Problem;
 use super::super::answer::Answer;
-use super::super::given::Given;
+use super::super::json_input::JsonInput;
 use super::amount::Unit;
 use super::{PLACES_MAX, THINGS_MAX, list};
 use switchyard_algorithms::optimize::Budget;
@@ -12,10 +12,10 @@ use switchyard_algorithms::optimize::job_shop::{Operation, solve};
 const OPERATIONS_MAX: usize = 2_000;
 
 /// `machines` (how many), `jobs` (lists of `[machine, time]`) → `optimum` (the best makespan found), `proved`.
-pub(in super::super) fn job_shop(case: &Given) -> Result<Answer, Problem> {
+pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.whole("machines", 1, PLACES_MAX as i64)? as usize;
     let jobs = list(case, "jobs", THINGS_MAX)?;
-    let jobs = jobs.iter().map(Given::items).collect::<Result<Vec<_>, _>>()?;
+    let jobs = jobs.iter().map(JsonInput::items).collect::<Result<Vec<_>, _>>()?;
     let operations: usize = jobs.iter().map(Vec::len).sum();
     if operations > OPERATIONS_MAX {
         let message = format!("{operations} operations are too many: expected at most {OPERATIONS_MAX}");
@@ -25,7 +25,7 @@ pub(in super::super) fn job_shop(case: &Given) -> Result<Answer, Problem> {
     let jobs = jobs.collect::<Result<Vec<Vec<_>>, Problem>>()?;
     let unit = Unit::of(jobs.iter().flatten().map(|(_, time)| time));
     let mut total = 0_u128;
-    let mut read = |(machine, time): &(usize, Given)| {
+    let mut read = |(machine, time): &(usize, JsonInput)| {
         let time = unit.read(time)?;
         total += u128::from(time);
         Ok(Operation { machine: *machine, time })
@@ -39,7 +39,7 @@ pub(in super::super) fn job_shop(case: &Given) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![("optimum", unit.show(best.value as f64)), ("proved", Answer::Flag(found.proved))]))
 }
 
-fn parts<'a>(operation: &Given<'a>, machines: usize) -> Result<(usize, Given<'a>), Problem> {
+fn parts<'a>(operation: &JsonInput<'a>, machines: usize) -> Result<(usize, JsonInput<'a>), Problem> {
     let parts = operation.items()?;
     let [machine, time] = &parts[..] else { return Err(operation.not("[machine, time]")) };
     Ok((machine.as_whole(0, machines as i64 - 1)? as usize, time.clone()))

@@ -1,7 +1,7 @@
 //! `multi_paxos/vectors`.
 
 use super::paxos::proposal;
-use super::{Answer, Given, Read, Server, Servers, answer, command, entry, suffix, word_of};
+use super::{Answer, JsonInput, Read, Server, Servers, answer, command, entry, suffix, word_of};
 use serde_json::{Value, json};
 use switchyard_consensus::multi_paxos::{Accepted, Message, MultiPaxos, Params, Report, Storage, Timer, Write};
 use switchyard_consensus::{Ballot, Checkpoint, Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
@@ -19,7 +19,7 @@ struct Case {
     most: u64,
 }
 
-pub(crate) fn vector(case: &Given) -> Read<Answer> {
+pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
     let given = case.field("given", "an object")?;
     let compacted = Index(given.count_or("compacted", 0)?);
     let reader = Case { servers: Servers::voters(case)?, most: compacted.0 + INSTANCES };
@@ -65,21 +65,22 @@ pub(crate) fn vector(case: &Given) -> Read<Answer> {
 }
 
 impl Case {
-    fn instances<'a>(&self, given: &Given<'a>, key: &str) -> Read<Vec<(Index, Given<'a>)>> {
-        let instance = |(key, value): (String, Given<'a>)| match key.parse() {
+    fn instances<'a>(&self, given: &JsonInput<'a>, key: &str) -> Read<Vec<(Index, JsonInput<'a>)>> {
+        let instance = |(key, value): (String, JsonInput<'a>)| match key.parse() {
             Ok(index) if (1..=self.most).contains(&index) => Ok((Index(index), value)),
             _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.most))),
         };
-        given.or(key, Vec::new(), Given::fields)?.into_iter().map(instance).collect()
+        given.or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
 
-    fn accepted(&self, given: &Given) -> Read<Vec<Accepted<String>>> {
-        let one =
-            |(index, it): (Index, Given)| Ok((index, self.servers.ballot(&it, "ballot")?, entry(it.text("value")?)));
+    fn accepted(&self, given: &JsonInput) -> Read<Vec<Accepted<String>>> {
+        let one = |(index, it): (Index, JsonInput)| {
+            Ok((index, self.servers.ballot(&it, "ballot")?, entry(it.text("value")?)))
+        };
         self.instances(given, "accepted")?.into_iter().map(one).collect()
     }
 
-    fn message(&self, event: &Given) -> Read<Message<String, ()>> {
+    fn message(&self, event: &JsonInput) -> Read<Message<String, ()>> {
         let ballot = self.servers.ballot(event, "ballot");
         let instance = || event.whole("instance", 1, self.most as i64).map(|index| Index(index as u64));
         Ok(match event.text("type")? {

@@ -1,13 +1,13 @@
 //! `paxos/vectors`: one decree.
 
-use super::{Answer, Given, Read, Servers, answer};
+use super::{Answer, JsonInput, Read, Servers, answer};
 use serde_json::{Value, json};
 use switchyard_consensus::Ballot;
 use switchyard_consensus::group::Group;
 use switchyard_consensus::paxos::decree::{Decree, Step};
 use switchyard_consensus::paxos::{Acceptor, Synod};
 
-pub(crate) fn vector(case: &Given) -> Read<Answer> {
+pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
     let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
     let group = Group { id: servers.at(case, "self")?, all: servers.all() };
     let promised = given.or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
@@ -41,11 +41,11 @@ pub(crate) fn vector(case: &Given) -> Read<Answer> {
     Ok(answer(&json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends})))
 }
 
-fn accepted<'a>(servers: &Servers, given: &Given<'a>) -> Read<Option<(Ballot, &'a str)>> {
+fn accepted<'a>(servers: &Servers, given: &JsonInput<'a>) -> Read<Option<(Ballot, &'a str)>> {
     given.or("accepted", None, |accepted| Ok(Some((servers.ballot(accepted, "ballot")?, accepted.text("value")?))))
 }
 
-fn message<'a>(servers: &Servers, event: &Given<'a>) -> Read<Synod<&'a str>> {
+fn message<'a>(servers: &Servers, event: &JsonInput<'a>) -> Read<Synod<&'a str>> {
     let ballot = servers.ballot(event, "ballot");
     Ok(match event.text("type")? {
         "Prepare" => Synod::Prepare { ballot: ballot? },

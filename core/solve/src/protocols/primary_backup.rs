@@ -3,7 +3,7 @@
 //! Cases speak of clocks and a replica of timers, so the host here keeps the timers that end something and lets them fire as
 //! `now` passes. One millisecond of a case is one tick of a [`Duration`].
 
-use super::{Answer, Given, NUMBER_MAX, Read, Server, Servers, answer, command, commands, entry, journal, suffix};
+use super::{Answer, JsonInput, NUMBER_MAX, Read, Server, Servers, answer, command, commands, entry, journal, suffix};
 use crate::answer::numbers;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ use switchyard_consensus::{Effect, Entries, Index, Request, RequestId, Response,
 /// The largest error of a clock, in millionths.
 const DRIFT_MAX: i64 = 999_999;
 
-pub(crate) fn lease(case: &Given) -> Read<Answer> {
+pub(crate) fn lease(case: &JsonInput) -> Read<Answer> {
     let lease = Duration(case.whole("leaseMs", 1, NUMBER_MAX)? as u64);
     let hold = Params { lease, drift_ppm: case.whole("driftPpm", 0, DRIFT_MAX)? as u32, ..Params::default() }.hold();
     let real = |span: Duration, clock| {
@@ -37,7 +37,7 @@ struct Host {
     open: Vec<u64>,
 }
 
-pub(crate) fn vector(case: &Given) -> Read<Answer> {
+pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
     let mut host = Host::new(case)?;
     let mut responds = Vec::new();
     for event in case.events("when")? {
@@ -65,7 +65,7 @@ pub(crate) fn vector(case: &Given) -> Read<Answer> {
     Ok(answer(&shown))
 }
 
-fn view(servers: &Servers, given: &Given) -> Read<View> {
+fn view(servers: &Servers, given: &JsonInput) -> Read<View> {
     given.or("view", View::default(), |view| {
         let (primary, backups) = (Some(servers.at(view, "primary")?), servers.set(view, "backups")?);
         Ok(View { number: Term(view.count("number")?), primary, backups })
@@ -73,7 +73,7 @@ fn view(servers: &Servers, given: &Given) -> Read<View> {
 }
 
 impl Host {
-    fn new(case: &Given) -> Read<Self> {
+    fn new(case: &JsonInput) -> Read<Self> {
         let (mut servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
         // Server 0 is the service, which is the last replica.
         servers.0.retain(|number| *number != 0);
@@ -89,7 +89,7 @@ impl Host {
         let (id, view) = (servers.at(case, "self")?, view(&servers, &given)?);
         let is_service = servers.number(id) == 0;
         let is_complete =
-            if is_service { given.or("acked", false, Given::as_flag)? } else { view.members().contains(id) };
+            if is_service { given.or("acked", false, JsonInput::as_flag)? } else { view.members().contains(id) };
         let durable = Durable { view, complete: if is_complete { view.number } else { Term(0) }, starts: 0 };
         let server = Server::new(id, &servers, params, (durable, journal(given.commands("log")?)));
         let mut host = Self { servers, server, now: 0, due: BTreeMap::new(), pings: BTreeMap::new(), open: Vec::new() };
@@ -104,7 +104,7 @@ impl Host {
             host.open.extend(commit.next().0..=replica.log.last().0);
         }
         host.due.insert(if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted) }, lease_until);
-        for (number, when) in given.or("lastPing", Vec::new(), Given::fields)? {
+        for (number, when) in given.or("lastPing", Vec::new(), JsonInput::fields)? {
             let known = number.parse().ok().and_then(|number| host.servers.find(number));
             let id = known.ok_or_else(|| when.problem("expected one of the servers as the key"))?;
             replica.service.alive = replica.service.alive.with(id);
@@ -130,7 +130,7 @@ impl Host {
         self.pings.insert(now, self.server.replica.lease.sent);
     }
 
-    fn step(&mut self, event: &Given) -> Read<()> {
+    fn step(&mut self, event: &JsonInput) -> Read<()> {
         let kind = event.text("type")?;
         // A case may leave out the ping that an answer belongs to. An answer older than the running lease adds nothing to it.
         if kind == "View" {
@@ -179,13 +179,13 @@ impl Host {
         responds
     }
 
-    fn message(&self, event: &Given) -> Read<Message<String, ()>> {
+    fn message(&self, event: &JsonInput) -> Read<Message<String, ()>> {
         let number = event.count("view").map(Term);
         Ok(match event.text("type")? {
             "Ping" => Message::Ping { view: number?, ping: event.count("sent")? },
             "View" => Message::View {
                 view: view(&self.servers, event)?,
-                lease: event.or("lease", false, Given::as_flag)?,
+                lease: event.or("lease", false, JsonInput::as_flag)?,
                 ping: self.pings.get(&event.count("sent")?).copied().unwrap_or(0),
             },
             "Sync" => {

@@ -1,6 +1,6 @@
 //! `consensus/scripts`: who leads with whom, which command reaches whom, and what is committed in the end.
 
-use super::{Answer, Given, Read, Server, Servers, answer};
+use super::{Answer, JsonInput, Read, Server, Servers, answer};
 use serde_json::json;
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::ids::ReplicaId;
@@ -68,7 +68,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
 /// Ends a leadership, so that the server can campaign anew. It is told whether a later period has begun.
 type Resign<P> = fn(&mut Server<P>, bool);
 
-pub(crate) fn solve(case: &Given) -> Read<Answer> {
+pub(crate) fn solve(case: &JsonInput) -> Read<Answer> {
     match case.text("protocol")? {
         "raft" => run::<Raft<_, ()>>(case, raft::Params::paper(), |server, _| server.restart()),
         "multi_paxos" => run::<MultiPaxos<_, ()>>(case, multi_paxos::Params::default(), |server, _| server.restart()),
@@ -82,7 +82,7 @@ pub(crate) fn solve(case: &Given) -> Read<Answer> {
     }
 }
 
-fn run<P: Protocol<Command = String>>(case: &Given, params: P::Params, resign: Resign<P>) -> Read<Answer> {
+fn run<P: Protocol<Command = String>>(case: &JsonInput, params: P::Params, resign: Resign<P>) -> Read<Answer> {
     let servers = Servers((1..=case.whole("servers", 1, CONTROL_NODES)? as u64).collect());
     let mut cluster = Cluster::new(&servers, params);
     let mut elected = Vec::new();

@@ -1,6 +1,6 @@
 //! `vr/vectors`. As in a world, the client table stands in front of the replica.
 
-use super::{Answer, Given, Read, Server, Servers, answer, command, commands, entry, suffix, word_of};
+use super::{Answer, JsonInput, Read, Server, Servers, answer, command, commands, entry, suffix, word_of};
 use serde_json::{Value, json};
 use switchyard_consensus::vr::{Message, Mode, Numbers, Params, State, Storage, Timer, Vr};
 use switchyard_consensus::{Admission, Entries, Index, Payload, Protocol as _, Role, SessionId, Sessions, Stamp};
@@ -34,7 +34,7 @@ impl Clients {
     }
 }
 
-pub(crate) fn vector(case: &Given) -> Read<Answer> {
+pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
     let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
     let mut server =
         Server::<Vr<_, _>>::new(servers.at(case, "self")?, &servers, Params::default(), Storage::default());
@@ -45,9 +45,9 @@ pub(crate) fn vector(case: &Given) -> Read<Answer> {
     server.replica.log.append(given.commands("log")?);
     server.step(|replica, out| _ = replica.log.execute(commit, out));
     let mut clients = Clients::default();
-    for (name, last) in given.or("clients", Vec::new(), Given::fields)? {
+    for (name, last) in given.or("clients", Vec::new(), JsonInput::fields)? {
         let (stamp, _) = clients.stamp(&name, last.count("request")?);
-        if last.or("done", false, Given::as_flag)? {
+        if last.or("done", false, JsonInput::as_flag)? {
             clients.executed.record(stamp, ());
         }
     }
@@ -75,7 +75,7 @@ fn step(
     server: &mut Server<Vr<String, ()>>,
     clients: &mut Clients,
     servers: &Servers,
-    event: &Given,
+    event: &JsonInput,
 ) -> Read<Vec<Value>> {
     let mut responds = Vec::new();
     server.effects.clear();
@@ -108,7 +108,7 @@ fn step(
     Ok(responds)
 }
 
-fn message(event: &Given) -> Read<Message<String, ()>> {
+fn message(event: &JsonInput) -> Read<Message<String, ()>> {
     let (view, op, nonce) = (event.count("view"), event.index("opNumber"), event.count("nonce"));
     let state = |previous| Ok(State { log: suffix(previous, event.commands("log")?), commit: event.index("commit")? });
     Ok(match event.text("type")? {

@@ -1,7 +1,7 @@
 //! `zab/vectors` and `zab/election`. The command of a transaction is its zxid, as JSON.
 
 use super::script::Cluster;
-use super::{Answer, Given, Read, Server, Servers, answer, command, entry, journal, suffix, word_of};
+use super::{Answer, JsonInput, Read, Server, Servers, answer, command, entry, journal, suffix, word_of};
 use serde_json::{Value, json};
 use switchyard_consensus::zab::{History, Message, Params, Phase, Storage, Timer, Zab, Zxid};
 use switchyard_consensus::{Entries, Entry, Index, Protocol as _, Role, Stamp, Term};
@@ -15,7 +15,7 @@ const PHASES: [(&str, Phase); 4] = [
 /// Whether the server's leader is the server itself.
 const ROLES: [(&str, Option<bool>); 3] = [("looking", None), ("following", Some(false)), ("leading", Some(true))];
 
-pub(crate) fn vector(case: &Given) -> Read<Answer> {
+pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
     let (servers, given) = (Servers::voters(case)?, case.field("given", "an object")?);
     let (id, History { log, last }) = (servers.at(case, "self")?, history(&given)?);
     let disk = Storage {
@@ -65,7 +65,7 @@ pub(crate) fn vector(case: &Given) -> Read<Answer> {
     })))
 }
 
-pub(crate) fn election(case: &Given) -> Read<Answer> {
+pub(crate) fn election(case: &JsonInput) -> Read<Answer> {
     let list = case.list("servers")?;
     let numbers = list.iter().map(|server| server.field("id", "a server")).collect::<Read<Vec<_>>>()?;
     let servers = Servers::of(&numbers, &case.field("servers", "a list")?)?;
@@ -84,7 +84,7 @@ pub(crate) fn election(case: &Given) -> Read<Answer> {
     Ok(answer(&json!({"leader": leader.map(|id| servers.number(id))})))
 }
 
-fn zxid(given: &Given) -> Read<Zxid> {
+fn zxid(given: &JsonInput) -> Read<Zxid> {
     let [epoch, counter] = given.as_pair("an epoch and a counter")?;
     Ok(Zxid { epoch: Term(epoch.as_count()?), counter: counter.as_count()? })
 }
@@ -101,13 +101,13 @@ fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
     entries.map(|entry| command(entry).parse().unwrap_or_default()).collect()
 }
 
-fn history(given: &Given) -> Read<History<String, ()>> {
-    let all = given.or("history", Vec::new(), Given::items)?.iter().map(zxid).collect::<Read<Vec<_>>>()?;
+fn history(given: &JsonInput) -> Read<History<String, ()>> {
+    let all = given.or("history", Vec::new(), JsonInput::items)?.iter().map(zxid).collect::<Read<Vec<_>>>()?;
     let last = all.last().copied().unwrap_or_default();
     Ok(History { log: suffix(Index::ZERO, all.into_iter().map(transaction).collect()), last })
 }
 
-fn message(event: &Given, offered: Index) -> Read<Message<String, ()>> {
+fn message(event: &JsonInput, offered: Index) -> Read<Message<String, ()>> {
     let epoch = event.count("epoch").map(Term);
     let zxid = || zxid(&event.field("zxid", "an epoch and a counter")?);
     Ok(match event.text("type")? {

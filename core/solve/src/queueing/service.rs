@@ -1,7 +1,7 @@
 //! Service times as theory needs them: moments, partial moments, and integrals over all sizes.
 
 use crate::Problem;
-use crate::given::{Given, short};
+use crate::json_input::{JsonInput, short};
 use std::f64::consts::{FRAC_PI_2, SQRT_2, TAU};
 
 /// The most phases of an Erlang service time.
@@ -51,7 +51,7 @@ pub(super) enum Service {
 }
 
 impl Service {
-    pub fn read(given: &Given) -> Result<Self, Problem> {
+    pub fn read(given: &JsonInput) -> Result<Self, Problem> {
         let kind = given.text("kind")?;
         Ok(match kind.to_lowercase().replace([' ', '-'], "_").as_str() {
             "deterministic" | "fixed" => Self::Deterministic { mean: given.positive("mean")? },
@@ -284,7 +284,7 @@ impl Service {
     }
 }
 
-fn read_uniform(given: &Given) -> Result<Service, Problem> {
+fn read_uniform(given: &JsonInput) -> Result<Service, Problem> {
     let (low, high) = (given.field("low", "a number from 0 up")?, given.positive("high")?);
     match low.as_number()? {
         bound if bound < 0.0 => Err(low.not("a number from 0 up")),
@@ -295,7 +295,7 @@ fn read_uniform(given: &Given) -> Result<Service, Problem> {
 }
 
 /// Its ends and its shape by the names that they have in books: k or L, p or H, α.
-fn read_bounded_pareto(given: &Given) -> Result<Service, Problem> {
+fn read_bounded_pareto(given: &JsonInput) -> Result<Service, Problem> {
     let named = |names: &[&'static str]| {
         let name = names.iter().find(|name| given.value().get(name).is_some()).unwrap_or(&names[0]);
         given.positive(name).map(|value| (*name, value))
@@ -324,7 +324,7 @@ fn bounded_moment(order: f64, low: f64, high: f64, shape: f64, x: f64) -> f64 {
 }
 
 /// σ, or the squared coefficient of variation in its place.
-fn read_sigma(given: &Given) -> Result<f64, Problem> {
+fn read_sigma(given: &JsonInput) -> Result<f64, Problem> {
     match given.optional("scv")? {
         Some(scv) if given.optional("sigma")?.is_none() => Ok(libm::log1p(scv.as_positive()?).sqrt()),
         _ => given.positive("sigma"),

@@ -6,7 +6,7 @@ use super::formula::class_figures;
 use super::service::Service;
 use super::{Order, Station};
 use crate::answer::{Answer, numbers};
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use crate::{Problem, setting};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{ArrivalSampler, Sampler};
@@ -27,7 +27,7 @@ const SERVERS_MAX: i64 = 1_000;
 /// The most steps for one job; even a shared server takes fewer.
 const STEPS_PER_JOB: u64 = 500;
 
-pub(super) fn measure(case: &Given, station: &Station, run: &Given) -> Result<Answer, Problem> {
+pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> Result<Answer, Problem> {
     let samples = run.whole("samples", 10, SAMPLES_MAX)? as u64;
     let seed = read_seed(&run.field("seed", "a whole number from 0 up")?)?;
     let plan = Plan { samples, seed };
@@ -73,7 +73,7 @@ pub(super) fn measure(case: &Given, station: &Station, run: &Given) -> Result<An
 }
 
 /// A whole number, or a text of one when it has more than 53 bits.
-fn read_seed(given: &Given) -> Result<u64, Problem> {
+fn read_seed(given: &JsonInput) -> Result<u64, Problem> {
     let value = given.value();
     let seed = value.as_u64().or_else(|| value.as_str()?.parse().ok());
     seed.ok_or_else(|| given.not("a whole number from 0 up, at most 64 bits"))
@@ -86,7 +86,7 @@ struct Plan {
 
 impl Plan {
     /// Runs sources of (arrival rate, service), the first with the highest priority.
-    fn run(&self, case: &Given, sources: &[(f64, &Service)], servers: u16, policy: &str) -> Result<Meter, Problem> {
+    fn run(&self, case: &JsonInput, sources: &[(f64, &Service)], servers: u16, policy: &str) -> Result<Meter, Problem> {
         let rate: f64 = sources.iter().map(|(rate, _)| rate).sum();
         // Seconds a unit of the case's time.
         let scale = rate / sources.iter().map(|(rate, service)| rate * service.mean()).sum::<f64>();
@@ -208,7 +208,7 @@ impl Sink for Meter {
 
 impl Meter {
     /// Forgets the jobs that met a system not yet in its steady state.
-    fn without_warm_up(mut self, case: &Given) -> Result<Self, Problem> {
+    fn without_warm_up(mut self, case: &JsonInput) -> Result<Self, Problem> {
         self.jobs.drain(..self.jobs.len() / 10);
         match self.jobs.len() {
             0 | 1 => Err(case.problem_at("simulate.samples", "too few jobs arrived to measure anything")),

@@ -2,7 +2,7 @@
 
 use super::{Bench, Message, entries, index, replica, replicas, term};
 use crate::Problem;
-use crate::given::Given;
+use crate::json_input::JsonInput;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::raft::{Appended, Campaign, Timer};
 use switchyard_consensus::{
@@ -14,7 +14,7 @@ const EVENTS: &str = "RequestVote, RequestVoteReply, AppendEntries, AppendEntrie
     TransferLeader, TimeoutNow, ReadIndex or HeartbeatRoundAck";
 
 impl Bench {
-    pub(super) fn on_event(&mut self, event: &Given) -> Result<(), Problem> {
+    pub(super) fn on_event(&mut self, event: &JsonInput) -> Result<(), Problem> {
         self.sent.clear();
         self.asked_by = None;
         let kind = event.text("type")?;
@@ -77,7 +77,7 @@ impl Bench {
         peer.map_or((Index(1), Index::ZERO), |peer| (peer.next_index, peer.match_index))
     }
 
-    fn message(&self, kind: &str, from: ReplicaId, event: &Given) -> Result<Message, Problem> {
+    fn message(&self, kind: &str, from: ReplicaId, event: &JsonInput) -> Result<Message, Problem> {
         let term_of = |key: &str| event.field(key, "a term").and_then(|given| term(&given));
         let index_of = |key: &str| event.field(key, "an index").and_then(|given| index(&given));
         let flag = |key: &str| event.optional(key)?.map(|flag| flag.as_flag()).transpose();
@@ -132,7 +132,7 @@ impl Bench {
     }
 
     /// A reply that does not say what it is about is about the last append.
-    fn outcome(&self, from: ReplicaId, event: &Given) -> Result<Appended, Problem> {
+    fn outcome(&self, from: ReplicaId, event: &JsonInput) -> Result<Appended, Problem> {
         let (next, _) = self.peer(from);
         let sent = next.previous();
         if event.field("success", "true or false")?.as_flag()? {
@@ -145,7 +145,7 @@ impl Bench {
 
     /// Where a refusal says that the logs may meet. Implementations have many names for that: the field is an index or has
     /// one, and its term may stand beside it. A hint without a term rules out no entry up to its index.
-    fn hint(&self, event: &Given) -> Result<Option<(Index, Term)>, Problem> {
+    fn hint(&self, event: &JsonInput) -> Result<Option<(Index, Term)>, Problem> {
         let mut fields = event.fields()?;
         fields.retain(|(_, given)| !given.value().is_null());
         let plain = |name: &str| name.to_lowercase().replace('_', "");
@@ -168,7 +168,7 @@ impl Bench {
     }
 
     /// A snapshot in one piece, unless `offset` and `done` say that it is only a part.
-    fn install_snapshot(&self, term_of_leader: Term, event: &Given) -> Result<Message, Problem> {
+    fn install_snapshot(&self, term_of_leader: Term, event: &JsonInput) -> Result<Message, Problem> {
         let last_included_index = index(&event.field("lastIncludedIndex", "an index")?)?;
         let optional = |key: &str| event.optional(key)?.map(|list| replicas(&list)).transpose();
         let membership = match optional("members")? {
@@ -193,6 +193,6 @@ impl Bench {
     }
 }
 
-fn sender(event: &Given) -> Result<ReplicaId, Problem> {
+fn sender(event: &JsonInput) -> Result<ReplicaId, Problem> {
     replica(&event.field("from", "a server")?)
 }

@@ -1,13 +1,13 @@
 //! Exercises about gangs, borrowed quota and speculative copies.
 
-use super::{Answer, Given, Problem, Solved, list, moment, record, word};
+use super::{Answer, JsonInput, Problem, Solved, list, moment, record, word};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::batch::gang::{self, Admission, Gang};
 use switchyard_policies::batch::reclaim::{Cohort, Preempts, Workload};
 use switchyard_policies::batch::speculate::{Late, Running};
 
 /// `slots`, `gangs`, `by`, and `pods` when that is `pod` → the `starts` of the gangs.
-pub(crate) fn gang_admit(case: &Given) -> Solved {
+pub(crate) fn gang_admit(case: &JsonInput) -> Solved {
     let (mut names, mut gangs) = (Vec::new(), Vec::new());
     for given in case.short_list("gangs")? {
         let name = given.text("name")?;
@@ -16,9 +16,9 @@ pub(crate) fn gang_admit(case: &Given) -> Solved {
         }
         names.push(name);
         gangs.push(Gang {
-            members: given.read("members", Given::as_count_of_some)?,
-            runs: given.read("runs", Given::as_millis)?,
-            arrives: Time::ZERO + given.read_or("arrives", Given::as_millis, Duration::ZERO)?,
+            members: given.read("members", JsonInput::as_count_of_some)?,
+            runs: given.read("runs", JsonInput::as_millis)?,
+            arrives: Time::ZERO + given.read_or("arrives", JsonInput::as_millis, Duration::ZERO)?,
         });
     }
     let mut order = Vec::new();
@@ -35,23 +35,23 @@ pub(crate) fn gang_admit(case: &Given) -> Solved {
             Admission::Members(&order)
         }
     };
-    let starts = gang::starts(case.read("slots", Given::as_quantity)?, &gangs, admission);
+    let starts = gang::starts(case.read("slots", JsonInput::as_quantity)?, &gangs, admission);
     let starts = names.iter().zip(starts).map(|(name, at)| ((*name).to_owned(), at.map_or(Answer::Nothing, moment)));
     record([("starts", Answer::Map(starts.collect()))])
 }
 
-fn named(given: &Given, names: &[&str], expected: &str) -> Result<usize, Problem> {
+fn named(given: &JsonInput, names: &[&str], expected: &str) -> Result<usize, Problem> {
     let name = given.as_text()?;
     names.iter().position(|known| *known == name).ok_or_else(|| given.not(expected))
 }
 
 /// `queues`, `running`, `incoming`, `reclaimWithinCohort`, `withinClusterQueue` → the `outcome`, and what is `preempted`.
-pub(crate) fn reclaim(case: &Given) -> Solved {
+pub(crate) fn reclaim(case: &JsonInput) -> Solved {
     // Thousandths, so that halves of a processor add up exactly.
-    let size = |given: &Given| Ok::<_, Problem>((given.as_within(0.0, 1e9)? * 1e3).round() as u64);
+    let size = |given: &JsonInput| Ok::<_, Problem>((given.as_within(0.0, 1e9)? * 1e3).round() as u64);
     let queues = case.field("queues", "an object")?.fields()?;
     let queue_names: Vec<_> = queues.iter().map(|(name, _)| name.as_str()).collect();
-    let queue = |given: &Given| named(given, &queue_names, "the name of a queue");
+    let queue = |given: &JsonInput| named(given, &queue_names, "the name of a queue");
     let quotas = queues.iter().map(|(_, quota)| size(quota)).collect::<Result<Vec<_>, _>>()?;
     let (mut names, mut running) = (Vec::new(), Vec::new());
     for given in case.short_list("running")? {
@@ -64,7 +64,7 @@ pub(crate) fn reclaim(case: &Given) -> Solved {
     let newcomer = Workload {
         queue: queue(&incoming.field("queue", "a text")?)?,
         size: size(&incoming.field("size", "a number")?)?,
-        priority: incoming.read_or("priority", Given::as_priority, 0)?,
+        priority: incoming.read_or("priority", JsonInput::as_priority, 0)?,
         admitted: 0,
     };
     let preempts = |key, options: usize| {
@@ -82,22 +82,22 @@ pub(crate) fn reclaim(case: &Given) -> Solved {
 
 /// `running`, `nowS`, `copies`, `copiesMax`, `slowRate`, `askerSlow`, `minimumAgeS`, `copied` → `leftS` of each task, null
 /// without progress, and the task to `copy`.
-pub(crate) fn late(case: &Given) -> Solved {
-    let now = case.read("nowS", Given::as_amount)?;
+pub(crate) fn late(case: &JsonInput) -> Solved {
+    let now = case.read("nowS", JsonInput::as_amount)?;
     let rule = Late {
-        slow_rate: case.read("slowRate", Given::as_amount)?,
-        minimum_age: case.read_or("minimumAgeS", Given::as_amount, 60.0)?,
-        copies_max: case.read("copiesMax", Given::as_quantity)?,
+        slow_rate: case.read("slowRate", JsonInput::as_amount)?,
+        minimum_age: case.read_or("minimumAgeS", JsonInput::as_amount, 60.0)?,
+        copies_max: case.read("copiesMax", JsonInput::as_quantity)?,
     };
-    let copied = case.read_or("copied", |it| it.items()?.iter().map(Given::as_text).collect(), Vec::new())?;
+    let copied = case.read_or("copied", |it| it.items()?.iter().map(JsonInput::as_text).collect(), Vec::new())?;
     let (fields, mut tasks) = (case.field("running", "an object")?.fields()?, Vec::new());
     for (name, given) in &fields {
         let row = given.as_row(2)?;
         let (age, progress) = (now - row[0].as_within(0.0, now)?, row[1].as_share()?);
         tasks.push(Running { age, progress, copied: copied.contains(&name.as_str()) });
     }
-    let is_asker_slow = case.read_or("askerSlow", Given::as_flag, false)?;
-    let copy = rule.copy(&tasks, case.read_or("copies", Given::as_quantity, 0)?).filter(|_| !is_asker_slow);
+    let is_asker_slow = case.read_or("askerSlow", JsonInput::as_flag, false)?;
+    let copy = rule.copy(&tasks, case.read_or("copies", JsonInput::as_quantity, 0)?).filter(|_| !is_asker_slow);
     let left = |task: &Running| if task.progress > 0.0 { super::number(task.left()) } else { Answer::Nothing };
     let left = fields.iter().zip(&tasks).map(|((name, _), task)| (name.clone(), left(task)));
     record([("leftS", Answer::Map(left.collect())), ("copy", copy.map_or(Answer::Nothing, |at| word(&fields[at].0)))])

@@ -1,6 +1,6 @@
 //! Failure detectors.
 
-use super::{Answer, Given, Problem, Solved, list, millis, moment, number, policy, record, word};
+use super::{Answer, JsonInput, Problem, Solved, list, millis, moment, number, policy, record, word};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{LONGEST, Time};
 use switchyard_policies::detect::gossip::Row;
@@ -13,14 +13,14 @@ fn phi_value(phi: f64) -> Answer {
     if phi == f64::INFINITY { word("Infinity") } else { Answer::Number(phi) }
 }
 
-pub(crate) fn phi(case: &Given) -> Solved {
+pub(crate) fn phi(case: &JsonInput) -> Solved {
     let formula = case.field("formula", "a text")?.as_one_of(FORMULAS)?;
     let deviation = if FORMULAS[formula] == "cassandra" { 1.0 } else { case.positive("sd_ms")? };
-    let (silence, mean) = (case.read("t_ms", Given::as_amount)?, case.read("mean_ms", Given::as_amount)?);
+    let (silence, mean) = (case.read("t_ms", JsonInput::as_amount)?, case.read("mean_ms", JsonInput::as_amount)?);
     record([("phi", phi_value(phi_accrual::phi(formula, silence, mean, deviation)))])
 }
 
-pub(crate) fn script(case: &Given) -> Solved {
+pub(crate) fn script(case: &JsonInput) -> Solved {
     let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
         acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
     let mut monitor =
@@ -38,7 +38,7 @@ pub(crate) fn script(case: &Given) -> Solved {
     record([("values", Answer::List(values))])
 }
 
-pub(crate) fn chen(case: &Given) -> Solved {
+pub(crate) fn chen(case: &JsonInput) -> Solved {
     let detector =
         policy::<Detection>("chen", Some(case), "!intervalMs:heartbeat !marginMs:margin window:window")?.build();
     let Method::Heartbeats(mut monitor) = detector.method else { unreachable!("Chen's detector reads heartbeats") };
@@ -55,12 +55,13 @@ pub(crate) fn chen(case: &Given) -> Solved {
         from = monitor.deadline().max(now.0 as f64);
         Ok(millis(monitor.deadline()))
     })?;
-    suspected
-        .extend((from < case.read("untilMs", Given::as_amount)? * 1e3).then(|| vec![millis(from), Answer::Nothing]));
+    suspected.extend(
+        (from < case.read("untilMs", JsonInput::as_amount)? * 1e3).then(|| vec![millis(from), Answer::Nothing]),
+    );
     record([("deadlinesMs", Answer::List(deadlines)), ("suspected", list(suspected, Answer::List))])
 }
 
-pub(crate) fn first_detection(case: &Given) -> Solved {
+pub(crate) fn first_detection(case: &JsonInput) -> Solved {
     record([(
         "first_detection_expected_periods",
         Answer::Number(swim::first_detection(case.whole("n", 2, 1_000_000_000)? as f64)),
@@ -69,14 +70,14 @@ pub(crate) fn first_detection(case: &Given) -> Solved {
 
 const STATUSES: [&str; 3] = ["alive", "suspect", "confirm"];
 
-fn belief(status: &Given, incarnation: &Given) -> Result<Belief, Problem> {
+fn belief(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem> {
     let status = [Status::Alive, Status::Suspect, Status::Confirm][status.as_one_of(&STATUSES)?];
     Ok(Belief { generation: 0, incarnation: incarnation.as_quantity()?, status })
 }
 
-pub(crate) fn swim(case: &Given) -> Solved {
+pub(crate) fn swim(case: &JsonInput) -> Solved {
     let (me, mut tells, mut members) = (case.text("self")?, Vec::new(), BTreeMap::new());
-    let mut own = Belief { incarnation: case.read_or("incarnation", Given::as_quantity, 0)?, ..Belief::default() };
+    let mut own = Belief { incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?, ..Belief::default() };
     for (name, member) in case.field("members", "an object")?.fields()? {
         members.insert(name, member.as_row(2).and_then(|row| belief(&row[0], &row[1]))?);
     }
@@ -101,9 +102,9 @@ pub(crate) fn swim(case: &Given) -> Solved {
     ])
 }
 
-pub(crate) fn gossip(case: &Given) -> Solved {
-    let fail = case.read("failMs", Given::as_millis)?;
-    let forget = case.read_or("forgetMs", Given::as_millis, fail + fail)?;
+pub(crate) fn gossip(case: &JsonInput) -> Solved {
+    let fail = case.read("failMs", JsonInput::as_millis)?;
+    let forget = case.read_or("forgetMs", JsonInput::as_millis, fail + fail)?;
     let (mut clock, mut table, mut looks) = (Time::ZERO, BTreeMap::<String, Row>::new(), Vec::new());
     for event in case.list("events")? {
         let event = event.as_row(2)?;

@@ -1,12 +1,12 @@
 //! What formulas say of amplification, closed loops and availability. Tests hold runs against them.
 
-use super::{Given, MOST, Problem, Solved, list, number, record};
+use super::{JsonInput, MOST, Problem, Solved, list, number, record};
 use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
 
 /// Layers that retry at once make calls until one succeeds, as one layer with the product of their attempts would.
-pub(crate) fn amplification(case: &Given) -> Solved {
+pub(crate) fn amplification(case: &JsonInput) -> Solved {
     let worst: f64 = case.each("attempts", |layer| Ok(layer.as_whole(1, MOST.into())? as f64))?.into_iter().product();
-    let one = case.read("failure", Given::as_share)?;
+    let one = case.read("failure", JsonInput::as_share)?;
     let all = libm::pow(one, worst);
     record([
         ("worst", number(worst)),
@@ -16,11 +16,11 @@ pub(crate) fn amplification(case: &Given) -> Solved {
 }
 
 /// Exact mean value analysis (Reiser and Lavenberg 1980).
-pub(crate) fn closed(case: &Given) -> Solved {
+pub(crate) fn closed(case: &JsonInput) -> Solved {
     let stations = case.each("stations", |it| {
-        Ok((it.read("demand", Given::as_amount)?, it.read_or("delay", Given::as_flag, false)?))
+        Ok((it.read("demand", JsonInput::as_amount)?, it.read_or("delay", JsonInput::as_flag, false)?))
     })?;
-    let think = case.read_or("thinkTime", Given::as_amount, 0.0)?;
+    let think = case.read_or("thinkTime", JsonInput::as_amount, 0.0)?;
     let (mut queues, mut response, mut throughput) = (vec![0.0; stations.len()], 0.0, 0.0);
     for clients in 1..=case.whole("clients", 1, 100 * i64::from(MOST) / stations.len().max(100) as i64)? {
         for (queue, (demand, delay)) in queues.iter_mut().zip(&stations) {
@@ -40,21 +40,21 @@ pub(crate) fn closed(case: &Given) -> Solved {
     ])
 }
 
-fn chain(case: &Given, [failure, repair]: [&str; 2]) -> Result<Chain, Problem> {
+fn chain(case: &JsonInput, [failure, repair]: [&str; 2]) -> Result<Chain, Problem> {
     Ok(Chain {
         needed: case.whole("needed", 1, MOST.into())? as u32,
-        spares: case.read("spares", Given::as_quantity)?,
+        spares: case.read("spares", JsonInput::as_quantity)?,
         failure: case.positive(failure)?,
         spare_failure: 0.0,
-        repair: case.read(repair, Given::as_amount)?,
-        crews: case.read("repairers", Given::as_quantity)?,
-        fails_while_down: case.read_or("failsWhileDown", Given::as_flag, true)?,
+        repair: case.read(repair, JsonInput::as_amount)?,
+        crews: case.read("repairers", JsonInput::as_quantity)?,
+        fails_while_down: case.read_or("failsWhileDown", JsonInput::as_flag, true)?,
     })
 }
 
-pub(crate) fn repair(case: &Given) -> Solved {
+pub(crate) fn repair(case: &JsonInput) -> Solved {
     let chain = Chain {
-        spare_failure: case.read("spareFailureRate", Given::as_amount)?,
+        spare_failure: case.read("spareFailureRate", JsonInput::as_amount)?,
         ..chain(case, ["failureRate", "repairRate"])?
     };
     let down = chain.more_down_than(chain.spares);
@@ -65,15 +65,15 @@ pub(crate) fn repair(case: &Given) -> Solved {
     ])
 }
 
-pub(crate) fn n_plus_m(case: &Given) -> Solved {
+pub(crate) fn n_plus_m(case: &JsonInput) -> Solved {
     let cold = chain(case, ["failure_rate", "repair_rate"])?;
     let spare_failure = if case.field("hot", "true or false")?.as_flag()? { cold.failure } else { 0.0 };
     record([("mttf", number(Chain { spare_failure, ..cold }.mttf()))])
 }
 
 /// Independent units are a chain with hot spares and a crew for each.
-pub(crate) fn k_of_n(case: &Given) -> Solved {
-    let (units, up) = (case.whole("n", 1, MOST.into())? as u32, case.read("A", Given::as_share)?);
+pub(crate) fn k_of_n(case: &JsonInput) -> Solved {
+    let (units, up) = (case.whole("n", 1, MOST.into())? as u32, case.read("A", JsonInput::as_share)?);
     let needed = case.whole("k", 1, units.into())? as u32;
     let chain = Chain {
         needed,

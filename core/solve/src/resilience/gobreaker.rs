@@ -4,7 +4,7 @@
 //! `[second, text]`.
 
 use super::guard::sends;
-use super::{Answer, Given, Problem, Solved, list, record, word};
+use super::{Answer, JsonInput, Problem, Solved, list, record, word};
 use crate::answer::numbers;
 use switchyard_base::clock::{Duration, Time, unit};
 use switchyard_base::policy::{Policy, Value};
@@ -14,7 +14,7 @@ use switchyard_policies::guard::{Ended, Gate as _, Guard};
 /// The most times that one entry repeats.
 const REPEATS: u32 = 10_000;
 
-pub(crate) fn solve(case: &Given) -> Solved {
+pub(crate) fn solve(case: &JsonInput) -> Solved {
     let mut breaker = Breaker::new(configured(&case.field("config", "an object")?)?.values());
     let (mut now, mut states) = (Time::ZERO, Vec::new());
     let key = if case.optional("calls")?.is_none() && case.optional("steps")?.is_some() { "steps" } else { "calls" };
@@ -38,11 +38,11 @@ pub(crate) fn solve(case: &Given) -> Solved {
     record([("states", list(states, word)), ("counts", Answer::List(counts))])
 }
 
-fn seconds(given: &Given) -> Result<Duration, Problem> {
+fn seconds(given: &JsonInput) -> Result<Duration, Problem> {
     Ok(Duration((given.as_within(0.0, 1e9)? * 1e6).round() as u64))
 }
 
-fn configured(config: &Given) -> Result<Policy<Guard>, Problem> {
+fn configured(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
     let mut policy = super::policy::<Guard>("consecutive_breaker", Some(config), "max_requests_half_open:trials")?
         .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
         .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));

@@ -1,6 +1,6 @@
 //! Retry budgets, resilience4j's breaker, and adaptive concurrency.
 
-use super::{Answer, Given, Solved, list, moment, number, policy, record, word};
+use super::{Answer, JsonInput, Solved, list, moment, number, policy, record, word};
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::guard::{Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget};
@@ -18,11 +18,11 @@ pub(super) fn sends(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
     permitted
 }
 
-pub(crate) fn budget(case: &Given) -> Solved {
+pub(crate) fn budget(case: &JsonInput) -> Solved {
     [finagle, grpc, envoy][case.field("rule", "a text")?.as_one_of(&["finagle", "grpc", "envoy"])?](case)
 }
 
-fn finagle(case: &Given) -> Solved {
+fn finagle(case: &JsonInput) -> Solved {
     let mut gate =
         policy::<Guard>("finagle_budget", Some(case), "ttlMs:ttl minRetriesPerSec:reserve percentCanRetry:share")?
             .build();
@@ -38,7 +38,7 @@ fn finagle(case: &Given) -> Solved {
     record([("granted", list(granted, number))])
 }
 
-fn grpc(case: &Given) -> Solved {
+fn grpc(case: &JsonInput) -> Solved {
     let mut gate = grpc_budget::Throttle::new(
         policy::<Guard>("grpc_budget", Some(case), "maxTokens:tokens tokenRatio:ratio")?.values(),
     );
@@ -52,15 +52,16 @@ fn grpc(case: &Given) -> Solved {
     record([("tokens", list(tokens, number)), ("mayRetry", list(may, Answer::Flag))])
 }
 
-fn envoy(case: &Given) -> Solved {
+fn envoy(case: &JsonInput) -> Solved {
     let policy = policy::<Guard>("envoy_budget", Some(case), "budgetPercent:percent minRetryConcurrency:minimum")?;
     let mut gate = envoy_budget::Budget::new(policy.values());
-    let in_flight = case.read("active", Given::as_quantity)? + case.read("pending", Given::as_quantity)?;
-    let call = Call { retry: true, in_flight, retrying: case.read("retrying", Given::as_quantity)?, ..Call::default() };
+    let in_flight = case.read("active", JsonInput::as_quantity)? + case.read("pending", JsonInput::as_quantity)?;
+    let call =
+        Call { retry: true, in_flight, retrying: case.read("retrying", JsonInput::as_quantity)?, ..Call::default() };
     record([("limit", number(gate.retries(in_flight))), ("mayRetry", Answer::Flag(gate.permit(&call) == Permit::Send))])
 }
 
-pub(crate) fn breaker(case: &Given) -> Solved {
+pub(crate) fn breaker(case: &JsonInput) -> Solved {
     let names = "window:window windowSize:size minimumCalls:minimum failureRate:failure_percent slowRate:slow_percent \
         slowMs:slow waitOpenMs:wait permittedHalfOpen:trials";
     let mut gate = policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?.build();
@@ -70,7 +71,7 @@ pub(crate) fn breaker(case: &Given) -> Solved {
         Ok((
             call[0].as_next(&mut clock)?,
             call[1].as_one_of(&["ok", "fail"])? == 0,
-            call.get(2).map_or(Ok(Duration::ZERO), Given::as_millis)?,
+            call.get(2).map_or(Ok(Duration::ZERO), JsonInput::as_millis)?,
         ))
     })?;
     // At one instant ends, which are `false`, come before starts.
@@ -92,20 +93,20 @@ pub(crate) fn breaker(case: &Given) -> Solved {
     record([("permitted", list(permitted, Answer::Flag)), ("changes", list(changes, Answer::List))])
 }
 
-pub(crate) fn concurrency(case: &Given) -> Solved {
+pub(crate) fn concurrency(case: &JsonInput) -> Solved {
     let names = "!limit:initial min:min max:max timeoutMs:slow backoffRatio:backoff !minRttMs:min_rtt bufferPercent:buffer_percent";
     let limits = if case.field("rule", "a text")?.as_one_of(&["aimd", "gradient"])? == 0 {
         let mut gate = policy::<Guard>("aimd", Some(case), names)?.build();
         case.each("samples", |sample| {
             let (now, ok) = (
-                Time::ZERO + sample.read("rttMs", Given::as_millis)?,
-                !sample.read_or("dropped", Given::as_flag, false)?,
+                Time::ZERO + sample.read("rttMs", JsonInput::as_millis)?,
+                !sample.read_or("dropped", JsonInput::as_flag, false)?,
             );
             gate.on_ended(&Ended {
                 sent: Time::ZERO,
                 now,
                 ok,
-                in_flight: sample.read("inflight", Given::as_quantity)?,
+                in_flight: sample.read("inflight", JsonInput::as_quantity)?,
             });
             Ok(gate.limit().unwrap_or(0))
         })

@@ -1,21 +1,21 @@
 //! Rate limits and the management of queues.
 
-use super::{Answer, Given, Problem, Solved, list, millis, moment, number, policy, record};
+use super::{Answer, JsonInput, Problem, Solved, list, millis, moment, number, policy, record};
 use switchyard_base::clock::Time;
 use switchyard_policies::admit::{Admit, Admitter as _, Arrival, Head, gcra::Gcra, red::Red, token_bucket::Bucket};
 
-fn times(case: &Given, key: &str) -> Result<Vec<Time>, Problem> {
+fn times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
     let mut clock = Time::ZERO;
     case.each(key, |time| time.as_next(&mut clock))
 }
 
-pub(crate) fn token_bucket(case: &Given) -> Solved {
+pub(crate) fn token_bucket(case: &JsonInput) -> Solved {
     let mut bucket =
         Bucket::new(policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?.values());
     let mut clock = Time::ZERO;
     let taken = case.each("arrivals", |arrival| {
         let row = if arrival.value().is_array() { arrival.as_row(1)? } else { vec![arrival.clone()] };
-        Ok(bucket.take(row[0].as_next(&mut clock)?, row.get(1).map_or(Ok(1.0), Given::as_amount)?))
+        Ok(bucket.take(row[0].as_next(&mut clock)?, row.get(1).map_or(Ok(1.0), JsonInput::as_amount)?))
     })?;
     record([
         ("allowed", list(&taken, |taken| Answer::Flag(taken.is_ok()))),
@@ -24,7 +24,7 @@ pub(crate) fn token_bucket(case: &Given) -> Solved {
     ])
 }
 
-pub(crate) fn leaky_bucket(case: &Given) -> Solved {
+pub(crate) fn leaky_bucket(case: &JsonInput) -> Solved {
     let mut bucket = policy::<Admit>("leaky_bucket", Some(case), "!ratePerSec:rate !queue:queue")?.build();
     let leaves = |now| {
         bucket
@@ -34,7 +34,7 @@ pub(crate) fn leaky_bucket(case: &Given) -> Solved {
     record([("leavesMs", list(times(case, "arrivals")?, leaves))])
 }
 
-pub(crate) fn gcra(case: &Given) -> Solved {
+pub(crate) fn gcra(case: &JsonInput) -> Solved {
     let mut gcra =
         Gcra::new(policy::<Admit>("gcra", Some(case), "!intervalMs:interval !toleranceMs:tolerance")?.values());
     let early: Vec<_> = times(case, "arrivals")?.into_iter().map(|now| gcra.arrive(now).0 as f64).collect();
@@ -45,10 +45,10 @@ pub(crate) fn gcra(case: &Given) -> Solved {
     ])
 }
 
-pub(crate) fn red(case: &Given) -> Solved {
+pub(crate) fn red(case: &JsonInput) -> Solved {
     let mut red =
         Red::new(policy::<Admit>("red", Some(case), "!weight:weight !min:min !max:max !maxP:max_p")?.values());
-    let (draws, mut drawn, mut averages) = (case.each("draws", Given::as_share)?, 0, Vec::new());
+    let (draws, mut drawn, mut averages) = (case.each("draws", JsonInput::as_share)?, 0, Vec::new());
     let dropped = case.each("queue", |length| {
         let arrival = Arrival {
             queue: length.as_quantity()?,
@@ -67,7 +67,7 @@ pub(crate) fn red(case: &Given) -> Solved {
     record([("averages", list(averages, number)), ("dropped", list(dropped, Answer::Flag))])
 }
 
-pub(crate) fn codel(case: &Given) -> Solved {
+pub(crate) fn codel(case: &JsonInput) -> Solved {
     let mut codel = policy::<Admit>("codel", Some(case), "targetMs:target intervalMs:interval")?.build();
     let (arrivals, mut next, mut dropped) = (times(case, "arrivals")?, 0, Vec::new());
     let served = list(times(case, "takes")?, |now| {

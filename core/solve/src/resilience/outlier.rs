@@ -1,6 +1,6 @@
 //! Outlier ejection.
 
-use super::{Answer, Given, Solved, list, moment, number, policy, record, word};
+use super::{Answer, JsonInput, Solved, list, moment, number, policy, record, word};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::Value;
@@ -9,11 +9,11 @@ use switchyard_policies::heal::{Heal, Remedy, Signal, replay, success_rate::Succ
 /// The most sweeps times hosts.
 const EFFORT: u64 = 10_000_000;
 
-pub(crate) fn script(case: &Given) -> Solved {
+pub(crate) fn script(case: &JsonInput) -> Solved {
     let names = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
     let policy = policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
     let (hosts, until, mut clock) =
-        (case.whole("hosts", 1, 10_000)?, case.read("untilMs", Given::as_millis)?, Time::ZERO);
+        (case.whole("hosts", 1, 10_000)?, case.read("untilMs", JsonInput::as_millis)?, Time::ZERO);
     if until.0 / policy.values().duration(0).0 > EFFORT / hosts as u64 {
         return Err(case.problem_at("untilMs", format!("expected at most {} sweeps", EFFORT / hosts as u64)));
     }
@@ -34,7 +34,7 @@ pub(crate) fn script(case: &Given) -> Solved {
     record([("changes", list(changes, Answer::List))])
 }
 
-pub(crate) fn success_rate(case: &Given) -> Solved {
+pub(crate) fn success_rate(case: &JsonInput) -> Solved {
     let deviations = case.read_or("stdevFactor", |factor| factor.as_within(0.0, 1e5), 1_900.0)? / 1e3;
     let policy = policy::<Heal>("success_rate", Some(case), "requestVolume:volume minimumHosts:hosts")?
         .with("deviations", Value::Real(deviations));

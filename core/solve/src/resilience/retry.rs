@@ -1,6 +1,6 @@
 //! Schedules of retries, hedged copies, and a deadline along a chain.
 
-use super::{Answer, Given, Problem, Solved, list, millis, moment, number, policy, record};
+use super::{Answer, JsonInput, Problem, Solved, list, millis, moment, number, policy, record};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
 use switchyard_policies::retry::{Retry, Turn};
@@ -8,24 +8,24 @@ use switchyard_scenario::{Client, Distribution, Input, NodeSpec, Policies, Scena
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
-pub(crate) fn schedule(case: &Given) -> Solved {
+pub(crate) fn schedule(case: &JsonInput) -> Solved {
     let kind = case.field("policy", "a text")?.as_one_of(&["fixed", "exponential", "full", "equal", "decorrelated"])?;
     let key = ["fixed", "exponential", "full_jitter", "equal_jitter", "decorrelated_jitter"][kind];
     let mut policy = policy::<Retry>(key, Some(case), "!attempts:attempts !baseMs:base capMs:cap factor:factor")?;
     if kind > 0 && case.optional("capMs")?.is_none() {
         policy = policy.with("cap", Value::Duration(Duration::LONGEST));
     }
-    let (schedule, deadline) = (policy.build(), case.read_or("deadlineMs", Given::as_amount, f64::INFINITY)? * 1e3);
+    let (schedule, deadline) = (policy.build(), case.read_or("deadlineMs", JsonInput::as_amount, f64::INFINITY)? * 1e3);
     let took = |attempt: usize| match case.optional("tookMs")? {
         Some(each) if each.value().is_array() => each.as_row(attempt + 1)?[attempt].as_amount(),
         all => all.map_or(Ok(0.0), |all| all.as_amount()),
     };
-    let draws = case.read_or("draws", Given::items, Vec::new())?;
+    let draws = case.read_or("draws", JsonInput::items, Vec::new())?;
     let (mut delays, mut starts) = (Vec::new(), vec![0.0]);
     loop {
         let made = delays.len();
         let now = deadline.min(starts[made] + took(made)? * 1e3);
-        let draw = draws.get(made).map_or(Ok(0.0), Given::as_share)?;
+        let draw = draws.get(made).map_or(Ok(0.0), JsonInput::as_share)?;
         let Some(delay) =
             schedule.delay(Turn { retry: made as u32 + 1, previous: delays.last().copied(), draw }, deadline - now)
         else {
@@ -43,9 +43,9 @@ pub(crate) fn schedule(case: &Given) -> Solved {
     }
 }
 
-pub(crate) fn hedge(case: &Given) -> Solved {
-    let copy = |copy: &Given| match copy.value().is_object() {
-        true => Ok((copy.read("fail", Given::as_millis)?, true)),
+pub(crate) fn hedge(case: &JsonInput) -> Solved {
+    let copy = |copy: &JsonInput| match copy.value().is_object() {
+        true => Ok((copy.read("fail", JsonInput::as_millis)?, true)),
         false => Ok((copy.as_millis()?, false)),
     };
     let (copies, mut policy) = (case.each("answers", copy)?, policy::<Retry>("hedge", Some(case), "!delayMs:delay")?);
@@ -84,7 +84,7 @@ pub(crate) fn hedge(case: &Given) -> Solved {
 }
 
 /// Runs a world with a layer for each hop.
-pub(crate) fn deadline(case: &Given) -> Solved {
+pub(crate) fn deadline(case: &JsonInput) -> Solved {
     let mut world = World::new(&chain(case)?).map_err(|problem| case.problem(problem.message))?;
     let mut trace = Trace::new(10_000);
     world.run(Time::NEVER, &mut trace);
@@ -111,7 +111,7 @@ pub(crate) fn deadline(case: &Given) -> Solved {
 }
 
 /// Each hop has a worker, which is frozen until the hop's time in the queue is over.
-fn chain(case: &Given) -> Result<Scenario, Problem> {
+fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
     let client = Client { propagate: case.field("propagated", "true or false")?.as_flag()?, ..Client::default() };
     let policies = Policies { client: Some(client), ..Policies::default() };
     let mut scenario = Scenario { version: VERSION, policies, ..Scenario::default() };
@@ -124,7 +124,7 @@ fn chain(case: &Given) -> Result<Scenario, Problem> {
         scenario.workload.push(match place {
             0 => Source {
                 tasks: vec![TaskSpec { work, ..TaskSpec::default() }],
-                timeout: Some(case.read("budgetMs", Given::as_millis)?),
+                timeout: Some(case.read("budgetMs", JsonInput::as_millis)?),
                 ..source
             },
             _ => Source { service: Some(Distribution::Fixed(work)), ..source },

@@ -1,6 +1,6 @@
 //! Exercises about autoscalers, and about the data that moves when nodes come and go.
 
-use super::{Answer, Given, MOST, Problem, Solved, list, number, record, word};
+use super::{Answer, JsonInput, MOST, Problem, Solved, list, number, record, word};
 use switchyard_algorithms::kube::hpa::{Autoscaler, Behavior, Policy, PolicyKind, Select};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -12,7 +12,7 @@ use switchyard_policies::scale::vertical;
 /// The most recommendations, pools or policies of a case.
 const LISTED: usize = 10_000;
 
-impl Given<'_> {
+impl JsonInput<'_> {
     fn as_seconds(&self) -> Result<Duration, Problem> {
         Ok(Duration((self.as_within(0.0, 1e8)? * 1e6).round() as u64))
     }
@@ -34,10 +34,11 @@ impl Given<'_> {
 }
 
 /// `replicas`, `min`, `max`, `syncS`, `recommended`, `up`, `down` → `replicas` after each recommendation.
-pub(crate) fn hpa_over_time(case: &Given) -> Solved {
-    let (mut replicas, min) = (case.read("replicas", Given::as_quantity)?, case.read_or("min", Given::as_quantity, 1)?);
+pub(crate) fn hpa_over_time(case: &JsonInput) -> Solved {
+    let (mut replicas, min) =
+        (case.read("replicas", JsonInput::as_quantity)?, case.read_or("min", JsonInput::as_quantity, 1)?);
     let max = case.whole("max", min.into(), MOST.into())? as u32;
-    let sync = case.read_or("syncS", Given::as_seconds, Duration::from_secs(15))?;
+    let sync = case.read_or("syncS", JsonInput::as_seconds, Duration::from_secs(15))?;
     let behaviors = [behavior(case, "up", Behavior::up())?, behavior(case, "down", Behavior::down())?];
     let (mut autoscaler, mut now) = (Autoscaler::starting(replicas, [min, max], behaviors), Time::ZERO);
     let mut steps = Vec::new();
@@ -49,9 +50,9 @@ pub(crate) fn hpa_over_time(case: &Given) -> Solved {
     record([("replicas", list(steps, number))])
 }
 
-fn behavior(case: &Given, key: &str, mut behavior: Behavior) -> Result<Behavior, Problem> {
+fn behavior(case: &JsonInput, key: &str, mut behavior: Behavior) -> Result<Behavior, Problem> {
     let Some(given) = case.optional(key)? else { return Ok(behavior) };
-    behavior.stabilization = given.read_or("windowS", Given::as_seconds, behavior.stabilization)?;
+    behavior.stabilization = given.read_or("windowS", JsonInput::as_seconds, behavior.stabilization)?;
     let select = given.read_or("select", |it| it.as_one_of(&["max", "min", "disabled"]), 0)?;
     behavior.select = [Select::Max, Select::Min, Select::Disabled][select];
     if let Some(policies) = given.optional("policies")? {
@@ -68,22 +69,22 @@ fn behavior(case: &Given, key: &str, mut behavior: Behavior) -> Result<Behavior,
 }
 
 /// `p50`, `p90`, `p95`, `historyDays`, `samples`, `marginFraction`, `minimum`, `containers` → `target` and its bounds.
-pub(crate) fn vpa(case: &Given) -> Solved {
-    let usage = |key| case.read(key, Given::as_amount);
+pub(crate) fn vpa(case: &JsonInput) -> Solved {
+    let usage = |key| case.read(key, JsonInput::as_amount);
     let confidence = vertical::confidence(case.positive("historyDays")?, case.positive("samples")?);
-    let margin = case.read_or("marginFraction", Given::as_amount, vertical::MARGIN)?;
-    let containers = case.read_or("containers", Given::as_count_of_some, 1)?;
-    let minimum = case.read_or("minimum", Given::as_amount, 0.0)? / f64::from(containers);
+    let margin = case.read_or("marginFraction", JsonInput::as_amount, vertical::MARGIN)?;
+    let containers = case.read_or("containers", JsonInput::as_count_of_some, 1)?;
+    let minimum = case.read_or("minimum", JsonInput::as_amount, 0.0)? / f64::from(containers);
     let found = vertical::recommend([usage("p50")?, usage("p90")?, usage("p95")?], confidence, margin, minimum);
     let [target, lower, upper] = [found.target, found.lower, found.upper].map(Answer::Exact);
     record([("target", target), ("lowerBound", lower), ("upperBound", upper)])
 }
 
 /// `pods`, `pools`, `expander` → `nodes` that each pool would add, and the `pick`.
-pub(crate) fn nodes_up(case: &Given) -> Solved {
+pub(crate) fn nodes_up(case: &JsonInput) -> Solved {
     use Expander::{LeastNodes, LeastWaste, MostPods, Price, Priority};
-    let size = |given: &Given| -> Result<Size, Problem> {
-        let milli = |key| Ok((given.read(key, Given::as_amount)? * 1e3).round() as u64);
+    let size = |given: &JsonInput| -> Result<Size, Problem> {
+        let milli = |key| Ok((given.read(key, JsonInput::as_amount)? * 1e3).round() as u64);
         Ok([milli("cpu")?, milli("memory")?, 0])
     };
     let names = ["least-waste", "most-pods", "least-nodes", "priority", "price"];
@@ -97,25 +98,25 @@ pub(crate) fn nodes_up(case: &Given) -> Solved {
     }
     let (mut offers, mut nodes) = (Vec::new(), Vec::new());
     for pool in &pools {
-        let mut packing = Packing::new(size(pool)?, pool.read_or("room", Given::as_quantity, MOST)? as usize);
+        let mut packing = Packing::new(size(pool)?, pool.read_or("room", JsonInput::as_quantity, MOST)? as usize);
         packing.add(pod, count as u64);
         if packing.nodes() > 0 {
             nodes.push((pool.text("name")?.to_owned(), number(packing.nodes() as u32)));
         }
-        let price = if expander == Price { pool.read("price", Given::as_amount)? } else { 0.0 };
-        offers.push(Offer { packing, priority: pool.read_or("priority", Given::as_priority, 0)?, price });
+        let price = if expander == Price { pool.read("price", JsonInput::as_amount)? } else { 0.0 };
+        offers.push(Offer { packing, priority: pool.read_or("priority", JsonInput::as_priority, 0)?, price });
     }
     let pick = expander.pick(&offers, &mut Rng::stream(0, "expander")).map(|place| pools[place].text("name"));
     record([("nodes", Answer::Map(nodes)), ("pick", pick.transpose()?.map_or(Answer::Nothing, word))])
 }
 
 /// `looks`, `threshold`, `unneededS`, `delayAfterAddS`, `lastAddS` → which nodes are `removed`, and when.
-pub(crate) fn nodes_down(case: &Given) -> Solved {
+pub(crate) fn nodes_down(case: &JsonInput) -> Solved {
     let usual = Rule::default();
     let rule = Rule {
-        threshold: case.read_or("threshold", Given::as_share, usual.threshold)?,
-        unneeded: case.read_or("unneededS", Given::as_seconds, usual.unneeded)?,
-        delay_after_add: case.read_or("delayAfterAddS", Given::as_seconds, usual.delay_after_add)?,
+        threshold: case.read_or("threshold", JsonInput::as_share, usual.threshold)?,
+        unneeded: case.read_or("unneededS", JsonInput::as_seconds, usual.unneeded)?,
+        delay_after_add: case.read_or("delayAfterAddS", JsonInput::as_seconds, usual.delay_after_add)?,
     };
     let last_add = case.read_or("lastAddS", |it| Ok(Some(Time::ZERO + it.as_seconds()?)), None)?;
     // A node that a look does not list starts anew. Both lists are in the order of names.
@@ -134,7 +135,7 @@ pub(crate) fn nodes_down(case: &Given) -> Solved {
                 Ok([row[0].as_amount()?, row[1].as_amount()?])
             };
             let utilisation = unneeded::utilisation([pair("cpu")?, pair("memory")?]);
-            let movable = node.read_or("movable", Given::as_flag, true)?;
+            let movable = node.read_or("movable", JsonInput::as_flag, true)?;
             let mut since =
                 before.binary_search_by(|it| it.0.cmp(&name)).map_or(Unneeded::default(), |at| before[at].1);
             if rule.look(&mut since, (now, last_add), utilisation, || movable)
@@ -150,15 +151,15 @@ pub(crate) fn nodes_down(case: &Given) -> Solved {
 }
 
 /// `scheme`, `from`, `to`, and `slots` for that scheme → the share of keys that is `moved`.
-pub(crate) fn data_moved(case: &Given) -> Solved {
-    let (from, to) = (case.read("from", Given::as_count_of_some)?, case.read("to", Given::as_count_of_some)?);
+pub(crate) fn data_moved(case: &JsonInput) -> Solved {
+    let (from, to) = (case.read("from", JsonInput::as_count_of_some)?, case.read("to", JsonInput::as_count_of_some)?);
     let schemes = ["modulo", "ring", "rendezvous", "jump", "ranges_even", "range_split", "slots"];
     let share = match schemes[case.field("scheme", "a text")?.as_one_of(&schemes)?] {
         "modulo" => moved::modulo(from, to),
         "ranges_even" => moved::even_ranges(from, to),
         "range_split" => moved::split_ranges(from, to)
             .ok_or_else(|| case.problem_at("to", "each range is split at most once: expected at most twice `from`"))?,
-        "slots" => moved::slots(from, to, case.read("slots", Given::as_count_of_some)?),
+        "slots" => moved::slots(from, to, case.read("slots", JsonInput::as_count_of_some)?),
         _ => moved::consistent(from, to),
     };
     record([("moved", number(share))])

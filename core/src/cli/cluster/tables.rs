@@ -1,7 +1,7 @@
 //! Answers about a cluster as sentences and tables.
 
 use switchyard::cluster::{
-    Fits, Group, Move, Overview, Repack, Sentence, SetbackKind, WhatIf, Why, amount, fill, listed, span,
+    Explanation, Fits, Group, Move, Overview, Repack, Sentence, SetbackKind, WhatIf, amount, fill, listed, span,
 };
 
 pub fn overview(overview: &Overview) -> String {
@@ -20,7 +20,7 @@ pub fn overview(overview: &Overview) -> String {
         + &table(&["pending", "pods"], pending.collect())
 }
 
-pub fn all_whys(all: &[Why]) -> String {
+pub fn all_whys(all: &[Explanation]) -> String {
     if all.is_empty() {
         "No pod is pending.\n".to_owned()
     } else {
@@ -28,7 +28,7 @@ pub fn all_whys(all: &[Why]) -> String {
     }
 }
 
-pub fn why(why: &Why) -> String {
+pub fn why(why: &Explanation) -> String {
     let rows = why.rows.iter().enumerate().map(|(place, row)| {
         let bars = why.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
         let out = bars.filter(|(_, bar)| bar.passed == place).map(|(zone, bar)| {

@@ -1,6 +1,6 @@
 //! `--column`: the headings of a table that are not known by their names.
 
-use super::{Found, bounds, name, open, several};
+use super::{LoadedScenario, bounds, name, open, several};
 use crate::cli::memory;
 use anyhow::{Context as _, Error, Result, anyhow, ensure};
 use clap::Args;
@@ -35,20 +35,20 @@ impl Columns {
     }
 
     /// As [`super::scenario`]. With any column, the source is read as a table whatever it is called.
-    pub fn scenario(&self, source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+    pub fn scenario(&self, source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
         match self.is_empty() {
             true => super::scenario(source, sets),
-            false => Found::imported(self.import(None, source)?, sets),
+            false => LoadedScenario::imported(self.import(None, source)?, sets),
         }
     }
 
     /// The scenario of one source, or of several files and folders together.
-    pub fn scenario_of_all(&self, sources: &[String], sets: &[(&str, &str)]) -> Result<Found> {
+    pub fn scenario_of_all(&self, sources: &[String], sets: &[(&str, &str)]) -> Result<LoadedScenario> {
         if let [source] = sources {
             return self.scenario(source, sets);
         }
         ensure!(self.is_empty(), "--column applies to a table, which is run alone");
-        Found::imported(several::import(sources)?, sets)
+        LoadedScenario::imported(several::import(sources)?, sets)
     }
 
     /// What a file becomes, which has to be a table if there is any column.

@@ -10,7 +10,7 @@ use std::cell::LazyCell;
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use switchyard::lab::Subject;
+use switchyard::lab::LabInput;
 use switchyard_diagram::{Judged, Language, Options, Theme, View};
 use switchyard_history::{Consistency, Criterion, Question, Verdict, judge};
 
@@ -54,7 +54,7 @@ fn word<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_value(text.into()).map_err(|error| error.to_string())
 }
 
-fn judged(subject: &Subject, consistency: Option<Criterion>) -> Result<Judged> {
+fn judged(subject: &LabInput, consistency: Option<Criterion>) -> Result<Judged> {
     let recording = subject.recording().map_err(Error::msg)?;
     let recording = recording.context("this is a scenario of the scheduler: the playground draws it")?;
     Ok(Judged::under(recording, consistency)?)
@@ -88,7 +88,7 @@ impl Draw {
 }
 
 /// Runs an experiment and tells its story; as JSON, with all that was recorded.
-pub fn report(subject: &Subject, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
+pub fn report(subject: &LabInput, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
     let judged = judged(subject, None)?;
     let story = judged.story(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();

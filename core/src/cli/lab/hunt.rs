@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use switchyard::clock::Duration;
-use switchyard::lab::{Catch, Subject};
+use switchyard::lab::{Catch, LabInput};
 
 /// How many seeds a thread takes at a time.
 const BATCH: u64 = 16;
@@ -95,7 +95,7 @@ impl Hunt {
 
     /// The counterexample with the lowest seed, and how many seeds were tried. Within the time limit, a thread skips only
     /// seeds above one that has a counterexample.
-    fn search(&self, subject: &Subject, condition: &str, began: &Stopwatch) -> Result<(Option<Catch>, u64), String> {
+    fn search(&self, subject: &LabInput, condition: &str, began: &Stopwatch) -> Result<(Option<Catch>, u64), String> {
         let (next, lowest, tried) = (AtomicU64::new(0), AtomicU64::new(self.seeds()), AtomicU64::new(0));
         let bar = if self.time_limit.is_some() { progress::spinner() } else { progress::bar(self.seeds()) };
         let has_time = || self.time_limit.is_none_or(|limit| began.elapsed().as_micros() < limit.0.into());

@@ -1,14 +1,14 @@
 //! Drives a world to its end, with pauses for all that follows it: the progress bar, the database, the metrics.
 
 use crate::cli::input::Shared;
-use crate::cli::store::Keeper;
+use crate::cli::store::StoreWriter;
 use crate::cli::watch::Watch;
 use crate::cli::{backlog, output, progress};
 use anyhow::Result;
 use indicatif::ProgressBar;
 use std::io;
 use switchyard::clock::Time;
-use switchyard::predicate::{Happened, Predicate};
+use switchyard::predicate::{EventCategories, Predicate};
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
@@ -25,7 +25,7 @@ pub struct Run {
     pub stopped: bool,
     /// True when only its output depends on the rest of the run: then it stops with the reader of that.
     pub is_only_output: bool,
-    pub keeper: Option<Keeper>,
+    pub keeper: Option<StoreWriter>,
     pub watch: Watch,
 }
 
@@ -141,10 +141,10 @@ impl Run {
 
 /// Takes note of what kinds of events there were.
 #[derive(Default)]
-struct Seen(Happened);
+struct Seen(EventCategories);
 
 impl Sink for Seen {
     fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
-        self.0 = self.0.and(Happened::of(&event));
+        self.0 = self.0.and(EventCategories::of(&event));
     }
 }

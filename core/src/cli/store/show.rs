@@ -69,18 +69,18 @@ impl Options {
 
     fn text(&self, db: &Connection) -> Result<String> {
         if let Some(number) = self.sweep.filter(|_| self.format != Format::Scenario) {
-            return sweep::kept::result(db, number, self.format == Format::Json);
+            return sweep::stored::result(db, number, self.format == Format::Json);
         }
         let runs = runs(db, self.run)?;
         let Some(number) = self.run else {
             return match self.format {
-                Format::Text => Ok(match sweep::kept::table(db)? {
+                Format::Text => Ok(match sweep::stored::table(db)? {
                     sweeps if sweeps.is_empty() => list(&runs),
                     sweeps if runs.is_empty() => sweeps,
                     sweeps => format!("{}\n{sweeps}", list(&runs)),
                 }),
                 Format::Json => {
-                    Ok(output::json(&serde_json::json!({"runs": runs, "sweeps": sweep::kept::list(db)?}))? + "\n")
+                    Ok(output::json(&serde_json::json!({"runs": runs, "sweeps": sweep::stored::list(db)?}))? + "\n")
                 }
                 Format::Scenario => bail!("--format scenario needs the number of a run"),
             };

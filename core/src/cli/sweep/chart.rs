@@ -3,7 +3,7 @@
 use super::conclusion::{Comparison, Conclusion};
 use super::report;
 use switchyard::export::database::interval::{Axis, numbers, spread};
-use switchyard_diagram::svg::{Dress, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Colour, ColourScheme, Font, Style, SvgBuilder, TextStyle};
 
 /// Pixels.
 const ROW: f64 = 24.0;
@@ -16,9 +16,9 @@ pub fn svg(conclusion: &Conclusion) -> String {
     let names = conclusion.design.settings.iter().map(|setting| Font::plain(SIZE).width(&setting.name));
     let left = 2.0 * MARGIN + names.fold(0.0, f64::max);
     let (title, extent) = (&conclusion.design.title, report::extent(conclusion));
-    let mut pen = Pen::painting(Dress::Light.paint());
-    pen.text(MARGIN, 28.0, Type::new(16.0, Ink::Text).bold(), title);
-    pen.text(MARGIN, 48.0, Type::new(SIZE, Ink::Soft), &extent);
+    let mut pen = SvgBuilder::painting(ColourScheme::Light.paint());
+    pen.text(MARGIN, 28.0, TextStyle::new(16.0, Colour::Text).bold(), title);
+    pen.text(MARGIN, 48.0, TextStyle::new(SIZE, Colour::Soft), &extent);
     let mut top = 2.0 * ROW;
     for comparison in &conclusion.comparisons {
         top += 1.5 * ROW;
@@ -28,38 +28,38 @@ pub fn svg(conclusion: &Conclusion) -> String {
     let undone = report::undone(conclusion);
     for line in &undone {
         top += ROW;
-        pen.text(MARGIN, top, Type::new(SIZE, Ink::Bad), line);
+        pen.text(MARGIN, top, TextStyle::new(SIZE, Colour::Bad), line);
     }
     let lines = conclusion.comparisons.iter().map(report::headline).chain(undone).chain([extent.clone()]);
     let widths = lines.map(|line| Font::bold(SIZE).width(&line)).chain([Font::bold(16.0).width(title)]);
     let width = widths.map(|width| 2.0 * MARGIN + width).fold(left + PLOT + NUMBERS, f64::max);
-    pen.finish([width.ceil(), top + ROW], Ink::Panel, "en", title, &extent)
+    pen.finish([width.ceil(), top + ROW], Colour::Panel, "en", title, &extent)
 }
 
-fn panel(pen: &mut Pen, comparison: &Comparison, left: f64) {
-    let plain = Type::new(SIZE, Ink::Text);
+fn panel(pen: &mut SvgBuilder, comparison: &Comparison, left: f64) {
+    let plain = TextStyle::new(SIZE, Colour::Text);
     pen.text(MARGIN, 0.0, plain.bold(), &report::headline(comparison));
     let Some(axis) = Axis::of(comparison.rows.iter().map(|row| row.estimate)) else { return };
     let x = |value: f64| left + PLOT * axis.share(value);
     let bottom = ROW * (comparison.rows.len() as f64 + 0.5);
     for (tick, label) in axis.ticks() {
-        pen.line([x(*tick), 10.0, x(*tick), bottom], Look::line(Ink::Line, 1.0));
-        pen.text(x(*tick), bottom + 14.0, Type::new(11.0, Ink::Soft).middle(), label);
+        pen.line([x(*tick), 10.0, x(*tick), bottom], Style::line(Colour::Line, 1.0));
+        pen.text(x(*tick), bottom + 14.0, TextStyle::new(11.0, Colour::Soft).middle(), label);
     }
     for (place, row) in comparison.rows.iter().enumerate() {
         let y = ROW * (place + 1) as f64;
         let ink = match comparison.winner {
-            Some(winner) if winner == row.setting => Ink::Good,
-            _ if row.is_barred => Ink::Bad,
-            _ => Ink::Class7,
+            Some(winner) if winner == row.setting => Colour::Good,
+            _ if row.is_barred => Colour::Bad,
+            _ => Colour::Class7,
         };
         pen.text(MARGIN, y + 4.0, plain, row.setting);
         let [mean, low, high] = numbers(row.estimate).map(|value| value.map(x));
         if let Some((low, high)) = low.zip(high) {
-            pen.line([low, y, high, y], Look::line(ink, 2.0));
+            pen.line([low, y, high, y], Style::line(ink, 2.0));
         }
         if let Some(mean) = mean {
-            pen.circle(mean, y, 4.0, Look::fill(ink));
+            pen.circle(mean, y, 4.0, Style::fill(ink));
         }
         pen.text(left + PLOT + MARGIN, y + 4.0, plain, &spread(row.estimate));
     }

@@ -60,14 +60,14 @@ pub struct Row<'a> {
 
 /// The rule to stop. It looks at fixed numbers of seeds, each a tenth more than the last, so that the number at which it stops
 /// does not depend on threads, parts or interruptions.
-pub struct Looks<'a> {
+pub struct StoppingRule<'a> {
     design: &'a Design,
     seeds: usize,
     /// No trial is missing before this place.
     whole: usize,
 }
 
-impl<'a> Looks<'a> {
+impl<'a> StoppingRule<'a> {
     pub fn new(design: &'a Design) -> Self {
         let all = design.seeds as usize;
         Self { design, seeds: if design.stop.is_some() { all.min(FIRST_LOOK) } else { all }, whole: 0 }
@@ -96,7 +96,7 @@ impl<'a> Looks<'a> {
 
 /// `None` while trials are missing.
 pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
-    let seeds = Looks::new(design).enough(trials)?;
+    let seeds = StoppingRule::new(design).enough(trials)?;
     let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
     let mut unmet = counted.filter_map(|(place, trial)| Some((trials.at(place), trial.as_ref()?.unmet.as_ref()?)));
     let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.work(setting, seeds)).collect();

@@ -29,7 +29,7 @@ pub fn merge(options: &Options) -> Result<ExitCode> {
             conclusion.keep(&mut db, number)?;
         }
     }
-    output::print(&super::kept::table(&db)?)?;
+    output::print(&super::stored::table(&db)?)?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -45,7 +45,7 @@ pub(super) fn join(db: &mut Connection, file: &Path) -> Result<()> {
             // Of two plans that differ in their number of seeds, the larger holds.
             let known = trials::sweeps(db)?.into_iter().find(|(_, other, scenario)| other.key(scenario) == key);
             design = known.map(|(_, known, _)| known).filter(|known| known.seeds >= design.seeds).unwrap_or(design);
-            super::kept::note_other_versions(db, &design, &scenario)?;
+            super::stored::note_other_versions(db, &design, &scenario)?;
             let mut ours = Trials::load(db, &design, &scenario)?;
             let mut new = Vec::new();
             for (place, trial) in theirs.all.into_iter().enumerate().filter_map(|(place, trial)| Some((place, trial?)))

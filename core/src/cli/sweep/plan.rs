@@ -85,7 +85,8 @@ impl Sweep {
         let mut settings = settings(&plan.vary).context("vary")?;
         settings.iter_mut().try_for_each(|setting| scripts::inline(setting, &mut read)).context("vary")?;
         let sets: Vec<_> = files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
-        let input::Found { scenario: base, mut notes, .. } = columns.scenario(source, &sets).context("scenario")?;
+        let input::LoadedScenario { scenario: base, mut notes, .. } =
+            columns.scenario(source, &sets).context("scenario")?;
         let title = [&plan.title, &base.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
         // The design has the released keys, so that both spellings are the same sweep.
         let released = |name: &String| figure(name).map_or_else(|_| name.clone(), |it| it.key.to_owned());

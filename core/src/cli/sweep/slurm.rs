@@ -4,7 +4,7 @@
 
 mod array;
 
-use super::conclusion::Looks;
+use super::conclusion::StoppingRule;
 use super::plan::Sweep;
 use super::trials::Trials;
 use super::{Options, merge};
@@ -25,14 +25,14 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
         ended = Submitted::read(&folder);
         let queued = array::queued(&name, ended.as_ref())?;
         if queued > 0 {
-            output::say(format_args!("{queued} parts of {name} wait or run: call this again later"));
+            output::eprint_line(format_args!("{queued} parts of {name} wait or run: call this again later"));
             return Ok(false);
         }
         gather(db, &folder)?;
         Submitted::forget(&folder);
     }
     let trials = Trials::load(db, &sweep.design, &sweep.scenario)?;
-    if Looks::new(&sweep.design).enough(&trials).is_some() {
+    if StoppingRule::new(&sweep.design).enough(&trials).is_some() {
         return Ok(true);
     }
     let missing = (0..trials.all.len()).filter(|place| trials.all[*place].is_none());
@@ -52,10 +52,10 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
     let file = folder.join("array.sh");
     fs::write(&file, script(&name, &array, options.parts, &folder)?)?;
     if options.dry_run {
-        output::say(format_args!("wrote {}", file.display()));
+        output::eprint_line(format_args!("wrote {}", file.display()));
     } else {
         let job = array::submit(&file, &folder)?;
-        output::say(format_args!("submitted parts {array} as job {job}: call this again when it has ended"));
+        output::eprint_line(format_args!("submitted parts {array} as job {job}: call this again when it has ended"));
         Submitted { job, cut, trials: trials.count() }.write(&folder)?;
     }
     Ok(false)

@@ -1,7 +1,7 @@
 //! Runs the trials that are missing: workers take them in the order of their seeds, and the calling thread keeps them.
 
 use super::Part;
-use super::conclusion::Looks;
+use super::conclusion::StoppingRule;
 use super::plan::Sweep;
 use super::trials::{Trial, Trials};
 use crate::cli::{backlog, progress};
@@ -34,7 +34,7 @@ pub fn run(
     threads: usize,
 ) -> Result<usize> {
     let design = &sweep.design;
-    let mut looks = Looks::new(design);
+    let mut looks = StoppingRule::new(design);
     // A part lacks the seeds of the others, so it cannot know when there are enough.
     let mut is_enough = |trials: &Trials| part.is_none() && looks.enough(trials).is_some();
     if is_enough(trials) {

@@ -29,7 +29,7 @@ pub struct Bench {
 }
 
 /// A run, with what only its processes know.
-pub struct Played {
+pub struct ProcessRun {
     pub run: Run,
     /// Why it was aborted, with the node, the line and the end of its log.
     pub crash: Option<String>,
@@ -50,7 +50,7 @@ impl Bench {
         logs: Option<&Path>,
         twice: bool,
         fall_back: &mut dyn FnMut(&str),
-    ) -> Result<Played> {
+    ) -> Result<ProcessRun> {
         let (played, second) = std::thread::scope(|threads| {
             let second = (twice && self.clock != Clock::Real).then(|| threads.spawn(|| self.once(test, script, None)));
             (self.once(test, script, logs), second.map(|second| second.join().expect("a run ends without a panic")))
@@ -70,7 +70,7 @@ impl Bench {
     }
 
     /// A single run under the present clock.
-    pub fn once(&self, test: &Test, script: &Script, logs: Option<&Path>) -> Result<Played> {
+    pub fn once(&self, test: &Test, script: &Script, logs: Option<&Path>) -> Result<ProcessRun> {
         let log = |name: &String| {
             let path = logs.map(|folder| folder.join(format!("{name}.log")));
             let file =
@@ -102,6 +102,6 @@ impl Bench {
         });
         let flooded = cluster.members.iter().zip(&test.nodes).filter(|(member, _)| member.log.is_cut());
         let notes = silent.chain(flooded.map(|(_, name)| format!("{name} floods its log, which is cut off"))).collect();
-        Ok(Played { run, crash, notes, obstacle, parting: None })
+        Ok(ProcessRun { run, crash, notes, obstacle, parting: None })
     }
 }

@@ -47,7 +47,7 @@ impl Log {
         }
         if let Some(name) = &self.console {
             let text = output::harmless(&String::from_utf8_lossy(bytes));
-            text.lines().for_each(|line| output::say(format_args!("{name}: {line}")));
+            text.lines().for_each(|line| output::eprint_line(format_args!("{name}: {line}")));
         }
     }
 

@@ -41,7 +41,7 @@ impl Live {
                 }
             })?;
         }
-        output::say(format_args!("serving http://{}/metrics", listener.local_addr()?));
+        output::eprint_line(format_args!("serving http://{}/metrics", listener.local_addr()?));
         let linger = Duration::from_micros(options.linger.0);
         Ok(Self { latest, clock: Stopwatch::start(), speed: options.speed, linger, looks: 0 })
     }

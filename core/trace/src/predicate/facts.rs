@@ -9,7 +9,7 @@ pub trait Facts {
     /// How many tasks wait in the central queue.
     fn queue(&self) -> u64;
     /// How many there are, or how many are so.
-    fn count(&self, who: Who, state: Option<NodeState>) -> u64;
+    fn count(&self, who: NodeGroup, state: Option<NodeState>) -> u64;
     /// Whether a node is so; `None` when there is no such node, or nodes of its kind never are.
     fn node(&self, name: &str, state: NodeState) -> Option<bool>;
     /// A number of one node; `None` when it has none.
@@ -22,7 +22,7 @@ pub trait Facts {
 
 /// Nodes of one kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Who {
+pub enum NodeGroup {
     /// Those that run tasks.
     Workers,
     /// Those that keep the ledger.
@@ -143,10 +143,10 @@ impl Gauge {
     ];
 
     /// Whose number it is.
-    pub(super) fn who(self) -> Who {
+    pub(super) fn who(self) -> NodeGroup {
         match self {
-            Self::Term | Self::Log | Self::Commit => Who::Control,
-            _ => Who::Workers,
+            Self::Term | Self::Log | Self::Commit => NodeGroup::Control,
+            _ => NodeGroup::Workers,
         }
     }
 }

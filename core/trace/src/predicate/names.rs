@@ -1,7 +1,7 @@
 //! Name validation for predicates: nodes, tasks and metrics.
 
-use super::facts::Who;
-use super::{Mistake, Name, Quantity, Test};
+use super::facts::NodeGroup;
+use super::{Name, ParseError, Quantity, Test};
 use switchyard_base::hint::{hint, short};
 
 /// The names that exist in a run.
@@ -14,11 +14,11 @@ pub struct Names<'a> {
     /// Named tasks; the others go by their numbers.
     pub tasks: Vec<String>,
     /// The validator of metric names; without one, they are not checked.
-    pub figures: Option<Knows<'a>>,
+    pub figures: Option<MetricValidator<'a>>,
 }
 
 /// Validates the name of a metric.
-pub type Knows<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
+pub type MetricValidator<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
 
 impl Names<'_> {
     /// These and other nodes.
@@ -34,7 +34,7 @@ impl Names<'_> {
         self
     }
 
-    pub(super) fn check(&self, test: &Test) -> Result<(), Mistake> {
+    pub(super) fn check(&self, test: &Test) -> Result<(), ParseError> {
         match test {
             Test::All(tests) | Test::Any(tests) => tests.iter().try_for_each(|test| self.check(test)),
             Test::Not(test) => self.check(test),
@@ -48,11 +48,11 @@ impl Names<'_> {
         }
     }
 
-    pub(super) fn check_quantity(&self, quantity: &Quantity) -> Result<(), Mistake> {
+    pub(super) fn check_quantity(&self, quantity: &Quantity) -> Result<(), ParseError> {
         match quantity {
             Quantity::Gauge(gauge, name) => match gauge.who() {
-                Who::Workers => self.node(name, &self.workers, "worker"),
-                Who::Control => self.node(name, &self.control, "control node"),
+                NodeGroup::Workers => self.node(name, &self.workers, "worker"),
+                NodeGroup::Control => self.node(name, &self.control, "control node"),
             },
             Quantity::Figure(name) => match &self.figures {
                 Some(knows) => knows(&name.text).map_err(|message| mistake(name, message)),
@@ -62,7 +62,7 @@ impl Names<'_> {
         }
     }
 
-    fn node(&self, name: &Name, known: &[String], what: &str) -> Result<(), Mistake> {
+    fn node(&self, name: &Name, known: &[String], what: &str) -> Result<(), ParseError> {
         if known.contains(&name.text) {
             return Ok(());
         }
@@ -74,7 +74,7 @@ impl Names<'_> {
         Err(mistake(name, format!("there is no {what} {:?}: {there}", short(&name.text))))
     }
 
-    fn task(&self, name: &Name) -> Result<(), Mistake> {
+    fn task(&self, name: &Name) -> Result<(), ParseError> {
         let numbered = name.text.strip_prefix('T').is_some_and(|number| number.parse::<u32>().is_ok_and(|n| n > 0));
         if numbered || self.tasks.contains(&name.text) {
             return Ok(());
@@ -86,6 +86,6 @@ impl Names<'_> {
     }
 }
 
-fn mistake(name: &Name, message: String) -> Mistake {
-    Mistake { at: name.at, length: name.text.chars().count(), message }
+fn mistake(name: &Name, message: String) -> ParseError {
+    ParseError { at: name.at, length: name.text.chars().count(), message }
 }

@@ -10,10 +10,10 @@
 //! kind     = "leaders" | "candidates" | "followers" | "workers" [STATE] | "control nodes" [STATE]
 //! ```
 
-use super::facts::{Gauge, NodeState, TaskState, Who};
-use super::happening::Happening;
-use super::token::{Token, UNITS, What, tokens};
-use super::{How, Mistake, Name, Quantity, Test, released_name};
+use super::category::EventCategory;
+use super::facts::{Gauge, NodeGroup, NodeState, TaskState};
+use super::token::{Token, TokenKind, UNITS, tokens};
+use super::{Comparison, Name, ParseError, Quantity, Test, released_name};
 use switchyard_base::hint::{hint, short};
 
 /// The deepest nesting of sentences.
@@ -21,7 +21,7 @@ const DEPTH: usize = 64;
 
 const NUMBERS: [&str; 11] = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
-type Read<T> = Result<T, Mistake>;
+type Read<T> = Result<T, ParseError>;
 
 pub(super) fn predicate(text: &str) -> Read<Test> {
     whole(text, Parser::any)
@@ -93,15 +93,15 @@ impl Parser {
         Ok(if negated { Test::Not(Box::new(test)) } else { test })
     }
 
-    fn happening(&mut self) -> Read<Happening> {
-        for happening in Happening::ALL {
+    fn happening(&mut self) -> Read<EventCategory> {
+        for happening in EventCategory::ALL {
             let start = self.next;
             if happening.name().split(' ').all(|word| self.take(word)) {
                 return Ok(happening);
             }
             self.next = start;
         }
-        let names = Happening::ALL.map(Happening::name);
+        let names = EventCategory::ALL.map(EventCategory::name);
         Err(self.misfit(&format!("one of {}", names.join(", "))))
     }
 
@@ -109,18 +109,18 @@ impl Parser {
     fn amount(&mut self) -> Read<Option<Test>> {
         let start = self.next;
         let how = match () {
-            () if self.phrase(["at", "least"]) => Some(How::AtLeast),
-            () if self.phrase(["at", "most"]) => Some(How::AtMost),
-            () if self.phrase(["more", "than"]) => Some(How::More),
-            () if self.phrase(["fewer", "than"]) || self.phrase(["less", "than"]) => Some(How::Less),
-            () if self.take("exactly") => Some(How::Equal),
+            () if self.phrase(["at", "least"]) => Some(Comparison::AtLeast),
+            () if self.phrase(["at", "most"]) => Some(Comparison::AtMost),
+            () if self.phrase(["more", "than"]) => Some(Comparison::More),
+            () if self.phrase(["fewer", "than"]) || self.phrase(["less", "than"]) => Some(Comparison::Less),
+            () if self.take("exactly") => Some(Comparison::Equal),
             () => None,
         };
         let count = if how.is_none() && self.take("no") {
-            Some((How::Equal, 0.0))
+            Some((Comparison::Equal, 0.0))
         } else {
             // A number alone means: so many, or more.
-            self.number().map(|number| (how.unwrap_or(How::AtLeast), number))
+            self.number().map(|number| (how.unwrap_or(Comparison::AtLeast), number))
         };
         let (Some((how, number)), Some(kind)) = (count, self.kind()) else {
             if how.is_some() || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no")) {
@@ -151,7 +151,7 @@ impl Parser {
         Ok(Test::Compare(left, how, self.quantity()?))
     }
 
-    fn how(&mut self) -> Read<How> {
+    fn how(&mut self) -> Read<Comparison> {
         let is = self.take("is");
         let how = match () {
             () if self.take("<")
@@ -159,13 +159,13 @@ impl Parser {
                 || self.phrase(["less", "than"])
                 || self.phrase(["fewer", "than"]) =>
             {
-                How::Less
+                Comparison::Less
             }
-            () if self.take("<=") || self.phrase(["at", "most"]) => How::AtMost,
-            () if self.take(">=") || self.phrase(["at", "least"]) => How::AtLeast,
-            () if self.take(">") || self.take("above") || self.phrase(["more", "than"]) => How::More,
-            () if self.take("!=") || is && self.take("not") => How::Unequal,
-            () if self.take("=") || is => How::Equal,
+            () if self.take("<=") || self.phrase(["at", "most"]) => Comparison::AtMost,
+            () if self.take(">=") || self.phrase(["at", "least"]) => Comparison::AtLeast,
+            () if self.take(">") || self.take("above") || self.phrase(["more", "than"]) => Comparison::More,
+            () if self.take("!=") || is && self.take("not") => Comparison::Unequal,
+            () if self.take("=") || is => Comparison::Equal,
             () => return Err(self.misfit("a comparison such as > 10")),
         };
         Ok(how)
@@ -202,20 +202,20 @@ impl Parser {
             () if self.take("candidates") || self.take("candidate") => NodeState::Candidate,
             () if self.take("followers") || self.take("follower") => NodeState::Follower,
             () if self.take("workers") || self.take("worker") => {
-                return Some(Quantity::Count(Who::Workers, self.word_of(&NodeState::WORDS)));
+                return Some(Quantity::Count(NodeGroup::Workers, self.word_of(&NodeState::WORDS)));
             }
             () if self.phrase(["control", "nodes"]) || self.phrase(["control", "node"]) => {
-                return Some(Quantity::Count(Who::Control, self.word_of(&NodeState::WORDS)));
+                return Some(Quantity::Count(NodeGroup::Control, self.word_of(&NodeState::WORDS)));
             }
             () => return None,
         };
-        Some(Quantity::Count(Who::Control, Some(state)))
+        Some(Quantity::Count(NodeGroup::Control, Some(state)))
     }
 
     fn number(&mut self) -> Option<f64> {
         let number = match &self.tokens.get(self.next)?.what {
-            What::Number(value) => *value,
-            What::Word(word) => NUMBERS.iter().position(|known| known == word)? as f64,
+            TokenKind::Number(value) => *value,
+            TokenKind::Word(word) => NUMBERS.iter().position(|known| known == word)? as f64,
             _ => return None,
         };
         self.next += 1;
@@ -224,7 +224,7 @@ impl Parser {
 
     /// A word that stands for something.
     fn word_of<T: Copy>(&mut self, words: &[(&str, T)]) -> Option<T> {
-        let What::Word(word) = &self.tokens.get(self.next)?.what else { return None };
+        let TokenKind::Word(word) = &self.tokens.get(self.next)?.what else { return None };
         let (_, meaning) = words.iter().find(|(known, _)| known == word)?;
         self.next += 1;
         Some(*meaning)
@@ -234,7 +234,7 @@ impl Parser {
         self.word_of(words).ok_or_else(|| {
             let known: Vec<_> = words.iter().map(|(word, _)| *word).collect();
             let near = match self.tokens.get(self.next).map(|token| &token.what) {
-                Some(What::Word(word)) => hint(word, &known),
+                Some(TokenKind::Word(word)) => hint(word, &known),
                 _ => String::new(),
             };
             self.misfit(&format!("{what}, one of {}{near}", known.join(", ")))
@@ -243,7 +243,7 @@ impl Parser {
 
     fn any_name(&mut self) -> Option<Name> {
         let token = self.tokens.get(self.next)?;
-        let (What::Word(text) | What::Name(text)) = &token.what else { return None };
+        let (TokenKind::Word(text) | TokenKind::Name(text)) = &token.what else { return None };
         let name = Name { text: text.clone(), at: token.at };
         self.next += 1;
         Some(name)
@@ -272,20 +272,20 @@ impl Parser {
         if self.take(sign) { Ok(()) } else { Err(self.misfit(&format!("{sign:?}"))) }
     }
 
-    fn misfit(&self, expected: &str) -> Mistake {
+    fn misfit(&self, expected: &str) -> ParseError {
         let found = self.tokens.get(self.next).map(|token| match &token.what {
-            What::Word(text) | What::Name(text) => format!("{:?} was found", short(text)),
-            What::Number(value) => format!("the number {value} was found"),
-            What::Sign(sign) => format!("{sign:?} was found"),
+            TokenKind::Word(text) | TokenKind::Name(text) => format!("{:?} was found", short(text)),
+            TokenKind::Number(value) => format!("the number {value} was found"),
+            TokenKind::Sign(sign) => format!("{sign:?} was found"),
         });
         let found = found.unwrap_or_else(|| "the text ends".to_owned());
         self.mistake(format!("{found} where {expected} was expected"))
     }
 
-    fn mistake(&self, message: String) -> Mistake {
+    fn mistake(&self, message: String) -> ParseError {
         match self.tokens.get(self.next) {
-            Some(token) => Mistake { at: token.at, length: token.length, message },
-            None => Mistake { at: self.end, length: 0, message },
+            Some(token) => ParseError { at: token.at, length: token.length, message },
+            None => ParseError { at: self.end, length: 0, message },
         }
     }
 }
@@ -293,8 +293,8 @@ impl Parser {
 impl Token {
     fn is(&self, word: &str) -> bool {
         match &self.what {
-            What::Word(own) => own == word,
-            What::Sign(own) => *own == word,
+            TokenKind::Word(own) => own == word,
+            TokenKind::Sign(own) => *own == word,
             _ => false,
         }
     }

@@ -1,18 +1,18 @@
 //! The tokenizer of predicates: each token with its position.
 
-use super::Mistake;
+use super::ParseError;
 use switchyard_base::hint::short;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Token {
-    pub what: What,
+    pub what: TokenKind,
     /// The first character, counted from 1.
     pub at: usize,
     pub length: usize,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum What {
+pub(super) enum TokenKind {
     Word(String),
     /// In quotes.
     Name(String),
@@ -42,7 +42,7 @@ const SIGNS: [(&str, &str); 14] = [
 pub(super) const UNITS: [(&str, f64); 8] =
     [("s", 1.0), ("ms", 1e-3), ("us", 1e-6), ("µs", 1e-6), ("m", 60.0), ("min", 60.0), ("h", 3_600.0), ("%", 0.01)];
 
-pub(super) fn tokens(text: &str) -> Result<Vec<Token>, Mistake> {
+pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
     let chars: Vec<char> = text.chars().collect();
     let mut tokens = Vec::new();
     let mut place = 0;
@@ -51,24 +51,25 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, Mistake> {
             place += 1;
             continue;
         }
-        let (what, length) = token(&chars[place..]).map_err(|message| Mistake { at: place + 1, length: 1, message })?;
+        let (what, length) =
+            token(&chars[place..]).map_err(|message| ParseError { at: place + 1, length: 1, message })?;
         tokens.push(Token { what, at: place + 1, length });
         place += length;
     }
     Ok(tokens)
 }
 
-fn token(rest: &[char]) -> Result<(What, usize), String> {
+fn token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     let first = rest[0];
     if first == '"' || first == '\'' {
         let Some(end) = rest[1..].iter().position(|c| *c == first) else {
             return Err(format!("the quotation mark {first} is never closed"));
         };
-        return Ok((What::Name(rest[1..=end].iter().collect()), end + 2));
+        return Ok((TokenKind::Name(rest[1..=end].iter().collect()), end + 2));
     }
     for (sign, meaning) in SIGNS {
         if sign.chars().eq(rest.iter().copied().take(sign.chars().count())) {
-            return Ok((What::Sign(meaning), sign.chars().count()));
+            return Ok((TokenKind::Sign(meaning), sign.chars().count()));
         }
     }
     let is_inside = |c: &char| c.is_alphanumeric() || "._-%/:".contains(*c);
@@ -80,10 +81,10 @@ fn token(rest: &[char]) -> Result<(What, usize), String> {
     let is_number =
         first.is_ascii_digit() || ((first == '.' || first == '-') && rest.get(1).is_some_and(char::is_ascii_digit));
     if !is_number {
-        return Ok((What::Word(word), length));
+        return Ok((TokenKind::Word(word), length));
     }
     match number(&word) {
-        Some(value) => Ok((What::Number(value), length)),
+        Some(value) => Ok((TokenKind::Number(value), length)),
         None => Err(format!("{:?} is no number: expected one such as 10, 0.5, 250ms or 90%", short(&word))),
     }
 }

@@ -4,7 +4,7 @@
 //! Within an attempt, what a node tells is numbered too, so that what it told earlier never overwrites what it told
 //! later. A new container says which number it is to get: of two leaders that make the same one, one is refused.
 
-use super::{ContainerCommand, Ledger, Outcome, Told};
+use super::{ContainerCommand, ContainerReport, Ledger, Outcome};
 use crate::view::ContainerStatus;
 use std::collections::BTreeMap;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
@@ -90,7 +90,7 @@ pub struct Containers {
 
 /// How what a node tells stands to what is recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum ReportOrder {
     /// It is news.
     News,
     /// It, or something later, was recorded.
@@ -105,7 +105,7 @@ impl Containers {
         self.create(container, service, replica, 0);
         if let Some(node) = node {
             self.place(container, node);
-            let ready = Told { status: ContainerStatus::Ready, restarts: 0, serial: 0 };
+            let ready = ContainerReport { status: ContainerStatus::Ready, restarts: 0, serial: 0 };
             self.report(container, node, 1, ready);
         }
         container
@@ -163,13 +163,13 @@ impl Containers {
     }
 
     /// How what a node tells stands to what is recorded.
-    pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> Standing {
+    pub fn standing(&self, container: ContainerId, node: NodeId, attempt: u32, serial: u32) -> ReportOrder {
         match self.records.get(&container) {
             Some(record) if record.attempt == attempt && record.node == Some(node) => match serial >= record.serial {
-                true => Standing::News,
-                false => Standing::Known,
+                true => ReportOrder::News,
+                false => ReportOrder::Known,
             },
-            _ => Standing::Stale,
+            _ => ReportOrder::Stale,
         }
     }
 
@@ -209,13 +209,13 @@ impl Containers {
         Outcome::Applied { attempt: record.attempt }
     }
 
-    fn report(&mut self, container: ContainerId, node: NodeId, attempt: u32, told: Told) -> Outcome {
+    fn report(&mut self, container: ContainerId, node: NodeId, attempt: u32, told: ContainerReport) -> Outcome {
         match self.standing(container, node, attempt, told.serial) {
-            Standing::Known => return Outcome::Ignored,
-            Standing::Stale => {
+            ReportOrder::Known => return Outcome::Ignored,
+            ReportOrder::Stale => {
                 return Outcome::Fenced { current: self.get(container).map_or(0, |record| record.attempt) };
             }
-            Standing::News => {}
+            ReportOrder::News => {}
         }
         let Some(record) = self.records.get_mut(&container) else { return Outcome::Ignored };
         record.serial = told.serial + 1;
@@ -308,7 +308,7 @@ impl Ledger {
     }
 
     /// Takes the services of a scenario into an empty ledger.
-    pub(crate) fn found_services(&mut self, services: Vec<ServiceRecord>) {
+    pub(crate) fn init_services(&mut self, services: Vec<ServiceRecord>) {
         self.containers.services = services;
     }
 
@@ -339,7 +339,7 @@ impl Ledger {
             }
             ContainerCommand::Place { container, node } => containers.place(container, node),
             ContainerCommand::Report { container, node, attempt, status, restarts, serial } => {
-                containers.report(container, node, attempt, Told { status, restarts, serial })
+                containers.report(container, node, attempt, ContainerReport { status, restarts, serial })
             }
             ContainerCommand::Displace { container, node, attempt, .. } => {
                 containers.displace(container, node, attempt)
@@ -389,7 +389,7 @@ impl Ledger {
         let service = |service: ServiceId| self.containers.services.get(service.index()).copied().unwrap_or_default();
         match *change {
             ContainerCommand::Report { container, node, attempt, serial, .. } => {
-                self.containers.standing(container, node, attempt, serial) != Standing::News
+                self.containers.standing(container, node, attempt, serial) != ReportOrder::News
             }
             ContainerCommand::Scale { service: which, order, .. } => service(which).scaled >= order,
             ContainerCommand::Update { service: which, order, .. } => service(which).updated >= order,

@@ -188,7 +188,7 @@ impl ContainerCommand {
 /// What a node tells of a container, as in [`ContainerCommand::Report`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs)]
-pub struct Told {
+pub struct ContainerReport {
     pub status: ContainerStatus,
     pub restarts: u32,
     pub serial: u32,

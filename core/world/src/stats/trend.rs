@@ -8,13 +8,13 @@ const BUCKETS: u64 = 128;
 
 /// A trend as it grows.
 #[derive(Clone, Debug)]
-pub struct Gatherer {
+pub struct TrendBuilder {
     trend: Trend,
     /// Two values of one bucket as one: their sum, or the larger.
     merge: fn(f32, f32) -> f32,
 }
 
-impl Gatherer {
+impl TrendBuilder {
     /// Begins with so many lines, and buckets of this width, which is above zero.
     pub fn new(lines: usize, width: Duration, merge: fn(f32, f32) -> f32) -> Self {
         Self { trend: Trend { width, lines: vec![Vec::new(); lines] }, merge }
@@ -58,7 +58,7 @@ mod tests {
 
     #[test]
     fn nothing_is_lost_when_buckets_are_joined() {
-        let mut counts = Gatherer::new(1, Duration(1), |a, b| a + b);
+        let mut counts = TrendBuilder::new(1, Duration(1), |a, b| a + b);
         (0..1_000).for_each(|now| counts.add(Time(now), 0, 1.0));
         assert_eq!(counts.until(Time(1_000)), Trend { width: Duration(8), lines: vec![vec![8.0; 125]] });
     }

@@ -8,7 +8,7 @@
 //! | --- | --- |
 //! | `plan` | what the scenario's jobs come to before the first step |
 //! | `stages` | the life of a job: its stages, their tasks, its end |
-//! | `books` | what a leader has waiting and given out, and its recalls |
+//! | `batch_ledger` | what a leader has waiting and given out, and its recalls |
 //! | `scheduler` | which tasks go where next |
 //! | `reclaim` | which tasks make way for a queue's guaranteed share |
 //! | `execution` | a task on its worker: its input and its checkpoints |
@@ -19,7 +19,7 @@
 
 mod plan;
 mod stages;
-mod books;
+mod batch_ledger;
 mod scheduler;
 mod reclaim;
 mod execution;
@@ -46,7 +46,7 @@ pub(super) struct Batch {
     /// By job.
     jobs: Vec<stages::Progress>,
     /// By control node.
-    books: Vec<books::Books>,
+    books: Vec<batch_ledger::BatchLedger>,
     /// Tasks that are cancelled and have not ended, each with the event that told so.
     cancelled: Vec<(TaskId, Option<Seq>)>,
     /// By node, as of the last look for slow tasks.
@@ -93,7 +93,7 @@ impl Batch {
 impl World {
     /// Comes after the control plane is founded. `seed` is that of the tasks.
     #[inline(never)]
-    pub(super) fn found_batch(&mut self, spec: &Shared<scenario::Batch>, seed: u64) -> Result<(), String> {
+    pub(super) fn init_batch(&mut self, spec: &Shared<scenario::Batch>, seed: u64) -> Result<(), String> {
         let plan = Plan::new(spec.clone(), &self.setup, self.workers.len(), seed)?;
         self.batch = Some(Arc::new(Batch {
             members: Vec::new(),
@@ -151,7 +151,7 @@ impl World {
         }
     }
 
-    fn tell_job(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, what: JobEvent) -> Option<Seq> {
+    fn emit_job(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, what: JobEvent) -> Option<Seq> {
         self.incident(sink, site, cause, Incident::Batch(what))
     }
 }

@@ -7,7 +7,7 @@ impl World {
     /// From here on arrivals, service times, latencies, losses, election timeouts and balancers draw other values. What is
     /// due already stays due, and so does the randomness of clients' retries, detectors, node pools and batch jobs.
     pub fn reseed(&mut self, chance: u64) {
-        let network = [&mut self.network.rng, &mut self.network.bad_luck];
+        let network = [&mut self.network.rng, &mut self.network.impairment_rng];
         let sources = self.sources.iter_mut().flat_map(|source| source.streams());
         let packets = self.plane.iter_mut().map(|plane| &mut plane.packets.rng);
         let controls = self.controls.iter_mut().flat_map(|node| {

@@ -58,12 +58,12 @@ use state;
 impl World {
     /// Comes before the control plane is founded, whose ledgers all begin with the shard map.
     #[inline(never)]
-    pub(super) fn found_elastic(&mut self, scenario: &Scenario) {
+    pub(super) fn init_elastic(&mut self, scenario: &Scenario) {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
         let elastic = Elastic {
             scalers: spec.services.iter().filter_map(|scaler| self.scaler(scaler)).collect(),
             pools: pools::Pools::new(scenario.seed),
-            store: scenario.data.clone().map(|data| self.found_store(data, scenario)),
+            store: scenario.data.clone().map(|data| self.init_store(data, scenario)),
             trend: figures::trend(self.setup.until),
             spec: spec.clone(),
         };

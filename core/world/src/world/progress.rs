@@ -76,7 +76,7 @@ impl World {
         let bound = self.progress_bound(&survey);
         // In a world that has fallen quiet the clock stands, and every wait is for ever.
         let is_over = !self.must_decide() && self.is_quiet();
-        let is_overdue = |since: Time| is_over || self.now.since(since.max(self.counts.disturbed)) > bound;
+        let is_overdue = |since: Time| is_over || self.now.since(since.max(self.counts.last_change_at)) > bound;
         let [mut blocked, mut behind, mut overdue] = [None; 3];
         let (mut tasks, mut dependents) = (0, 0);
         for (id, task) in open() {
@@ -153,7 +153,7 @@ impl World {
 
     /// Several elections, detections and round trips: each may have to be repeated, and each may draw the tail of its time.
     fn progress_bound(&self, survey: &Survey) -> Duration {
-        let policies = &self.regime.policies;
+        let policies = &self.active_policies.policies;
         let election = self.plane.as_ref().map_or(0, |plane| plane.params.patience()[1].0);
         let timeout = policies.detect.as_ref().map_or(0, |detect| detect.timeout.0);
         let periods = policies.detector.iter().flat_map(|detector| &detector.values().0);

@@ -82,17 +82,17 @@ use state;
 impl World {
     /// `seed` is that of the tasks.
     #[inline(never)]
-    pub(super) fn found_resilience(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
+    pub(super) fn init_resilience(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
         let state = self.resilience.get_or_insert_default();
         (state.errors, state.is_unused) = (scenario.errors.clone().unwrap_or_default(), false);
         if scenario.has_clients() {
-            self.found_clients(scenario, seed)?;
+            self.init_clients(scenario, seed)?;
         }
         self.install_detector();
         self.install_healers();
-        self.found_alarms(&scenario.alarms);
+        self.init_alarms(&scenario.alarms);
         if let Some(redundancy) = scenario.redundancy {
-            self.found_units(redundancy);
+            self.init_units(redundancy);
         }
         Ok(())
     }
@@ -105,7 +105,7 @@ impl World {
     #[inline(never)]
     pub(super) fn on_resilience_timer(&mut self, due: Timer, sink: &mut AnySink<'_>) {
         match due {
-            Timer::Think(source, number) => self.on_thought(callers::Who { source, number }, sink),
+            Timer::Think(source, number) => self.on_thought(callers::ClientId { source, number }, sink),
             Timer::Attempt(request) => self.try_attempt(request, sink),
             Timer::GiveUp(request, reason) => self.give_up(request, reason, sink),
             Timer::Timeout(task) => self.on_timeout(task, sink),
@@ -151,7 +151,7 @@ impl World {
 
     /// A worker crashed, froze, left or came back.
     pub(super) fn on_health_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.counts.disturbed = self.now;
+        self.counts.last_change_at = self.now;
         if self.resilience.is_some() {
             self.note_health(node);
             self.assign_units(cause, sink);
@@ -176,7 +176,7 @@ impl World {
             availability: state.units.as_ref().map(|units| self.availability(units)),
             ejected: healing.ejected.clone(),
             spares: state.spares().filter(|node| self.workers[node.index()].is_well()).collect(),
-            policies: self.regime.policies.clone(),
+            policies: self.active_policies.policies.clone(),
             errors: state.errors.clone(),
         }))
     }

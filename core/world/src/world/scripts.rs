@@ -114,7 +114,7 @@ impl World {
     /// first node, and of the first autoscaler's last look. A name without a value is left out.
     pub fn script_values(&self, role: Role) -> Vec<(&'static str, String)> {
         let script = self
-            .regime
+            .active_policies
             .policies
             .script(role)
             .cloned()
@@ -125,7 +125,7 @@ impl World {
         let shown: Vec<_> = task.into_iter().chain(node).chain(self.scripted_metrics()).collect();
         let value = |name: &str| match name.split_once('.') {
             None => (name == "now").then(|| records::seconds(self.now.0)),
-            Some((_, "turn")) if self.regime.policies.queue.script().is_none() => None,
+            Some((_, "turn")) if self.active_policies.policies.queue.script().is_none() => None,
             Some((of, field)) => shown.iter().find_map(|datum| {
                 let Datum::Record(record, fields) = datum else { return None };
                 let place = record.fields().iter().position(|known| *known == field && record.name() == of)?;

@@ -1,8 +1,8 @@
 //! The request handler for one subject, which caches its last verdict and curve. Nothing here needs a browser.
 
 use super::search;
-use switchyard::lab::{Group, Subject, builtins};
-use switchyard_diagram::{Chance, Judged, Options, Scale, Story, View, chances, definition_of, text};
+use switchyard::lab::{Group, LabInput, builtins};
+use switchyard_diagram::{Caption, Chance, Judged, Options, Scale, View, chances, definition_of, text};
 use switchyard_history::{Criterion, Question};
 use switchyard_lab::protocol::{About, Catalogue, ConsistencyModel, DrawOptions, Reply, Request, Shown};
 
@@ -35,7 +35,7 @@ pub fn catalogue() -> Catalogue {
 
 /// An open subject.
 pub struct Handler {
-    subject: Subject,
+    subject: LabInput,
     about: About,
     /// The model that was asked for last, with what came of it.
     judged: Option<(Option<Criterion>, Judgement)>,
@@ -56,7 +56,7 @@ impl Handler {
     pub fn open(source: &str) -> Result<Self, String> {
         let first = builtins().find(|builtin| builtin.name == FIRST).or_else(|| builtins().next());
         let source = first.filter(|_| source.is_empty()).map_or(source, |builtin| builtin.name);
-        let subject = Subject::open(source)?;
+        let subject = LabInput::open(source)?;
         let known = subject.about();
         let name = builtins().find(|builtin| builtin.name == source).map(|builtin| builtin.name.to_owned());
         let about = About {
@@ -109,7 +109,7 @@ impl Handler {
                 let headline =
                     text!("This consistency model does not apply to this history.", "该一致性模型不适用于这段历史。");
                 let (headline, summary) = (headline.of(options.language).to_owned(), reason.clone());
-                shown.story = Some(Story { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
+                shown.story = Some(Caption { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
             }
             Judgement::Judged(judged) => {
                 shown.consistency = judged.criterion().map(|it| it.words().0.to_owned());

@@ -1,13 +1,13 @@
 //! The core's searches, with their progress and results as the page reads them. The page cancels one by ending its worker.
 
 use std::ops::Range;
-use switchyard::lab::{self, Subject};
+use switchyard::lab::{self, LabInput};
 use switchyard_explore::{Limits, Progress};
 use switchyard_lab::protocol::{Counterexample, Exploration, Reply};
 
 /// The lowest of the seeds with which the condition comes true.
 pub fn hunt(
-    subject: &Subject,
+    subject: &LabInput,
     condition: &str,
     seeds: Range<u64>,
     report: &mut dyn FnMut(Reply),
@@ -23,7 +23,7 @@ pub fn hunt(
 
 /// Every interleaving within the limits.
 pub fn explore(
-    subject: &Subject,
+    subject: &LabInput,
     depth: Option<u32>,
     states: u64,
     report: &mut dyn FnMut(Reply),

@@ -8,7 +8,7 @@ use crate::pager::Pager;
 use crate::picture::Picture;
 use crate::window::Move;
 use std::rc::Rc;
-use switchyard_diagram::{Drawing, Story, View};
+use switchyard_diagram::{Caption, Drawing, View};
 use yew::{Context, Html, classes, html};
 
 /// A picture with no more stops than this needs no closer look.
@@ -189,7 +189,7 @@ impl Lab {
     }
 }
 
-fn reasons(story: &Story) -> Html {
+fn reasons(story: &Caption) -> Html {
     let reason = |(question, answer): &(String, String)| html! { <div><dt>{ question }</dt><dd>{ answer }</dd></div> };
     html! {
         <>

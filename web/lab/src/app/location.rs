@@ -1,14 +1,14 @@
 //! The address bar, which always holds what is seen.
 
-use super::{Lab, Look, Origin};
+use super::{Lab, Origin, ViewSettings};
 use crate::address::Query;
 use crate::browser;
 use wasm_bindgen::JsValue;
 
 /// What the address asks for.
-pub(super) fn addressed() -> Look {
+pub(super) fn addressed() -> ViewSettings {
     let query = Query::read(&browser::window().location().search().unwrap_or_default());
-    Look { source: browser::fragment(), origin: Origin::Address, query, window: None }
+    ViewSettings { source: browser::fragment(), origin: Origin::Address, query, window: None }
 }
 
 impl Lab {

@@ -5,7 +5,7 @@
 //! nothing run but the scripts that the build put there, by their hashes, and lets nothing be fetched. Without script the
 //! still picture and its words are what there is to read; the program takes their place.
 
-use super::Wanted;
+use super::EmbedOptions;
 use super::snippet::{attribute_value, inline};
 use crate::text::Lang;
 
@@ -18,7 +18,7 @@ const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
 /// What fills the gaps.
 pub struct Offline<'a> {
     /// What is asked for.
-    pub wanted: &'a Wanted,
+    pub wanted: &'a EmbedOptions,
     /// The language of the words around the picture.
     pub lang: Lang,
     /// What the figure is called.
@@ -81,7 +81,7 @@ mod tests {
     #[test]
     fn only_a_figure_with_a_script_carries_the_interpreter() {
         let carries = |field: &str, value: &str| {
-            let wanted = Wanted::read(|key| (key == field).then(|| value.to_owned())).unwrap();
+            let wanted = EmbedOptions::read(|key| (key == field).then(|| value.to_owned())).unwrap();
             let offline = Offline { wanted: &wanted, lang: Lang::En, title: "", svg: "", site: "" };
             offline.fill(&format!("{GAPS}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
         };
@@ -93,7 +93,7 @@ mod tests {
         let text = "version: 1\nuntil: 10s\ntitle: \"</title><script>{{ALT}}\"\nnodes: [{name: \"<b>&\", count: 2}]\n";
         let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
         let svg = draw(&mut player, Time(1_000_000), &Request::default());
-        let wanted = Wanted::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
+        let wanted = EmbedOptions::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
         let offline =
             Offline { wanted: &wanted, lang: Lang::Zh, title: "</title><b>{{ALT}}\"", svg: &svg, site: "https://a.b/" };
         let file = offline.fill(GAPS).unwrap();

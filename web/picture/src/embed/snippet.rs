@@ -14,7 +14,7 @@
 //!
 //! Everything that is not ours is escaped as an [`attribute_value`].
 
-use super::Wanted;
+use super::EmbedOptions;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use std::fmt::Write as _;
@@ -53,7 +53,7 @@ pub struct Snippet<'a> {
     /// How it is put in.
     pub form: Form,
     /// What is asked for.
-    pub wanted: &'a Wanted,
+    pub wanted: &'a EmbedOptions,
     /// How high it is, in CSS pixels; without it the element is as high as it needs to be.
     pub height: Option<u32>,
     /// Where the site is: an absolute address with a slash at its end.
@@ -198,8 +198,8 @@ mod tests {
         tokenizer.sink
     }
 
-    fn wanted(scenario: &str) -> Wanted {
-        Wanted::read(|key| (key == "scenario").then(|| scenario.to_owned())).unwrap()
+    fn wanted(scenario: &str) -> EmbedOptions {
+        EmbedOptions::read(|key| (key == "scenario").then(|| scenario.to_owned())).unwrap()
     }
 
     #[test]
@@ -258,7 +258,7 @@ mod tests {
             panel in proptest::sample::select(vec!["stage", "gantt", "stage,lanes"]),
             more in any::<bool>(),
         ) {
-            let wanted = Wanted::read(|key| match key {
+            let wanted = EmbedOptions::read(|key| match key {
                 "scenario" => Some(scenario.clone()),
                 "views" => Some(panel.to_owned()),
                 "autoplay" | "controls" if more => Some(if key == "autoplay" { "true" } else { "no" }.to_owned()),
@@ -282,7 +282,7 @@ mod tests {
                 let value = |name: &str| attributes.iter().find(|one| one.0 == name).map(|one| one.1.clone());
                 match tag.as_str() {
                     "div" => {
-                        let read = Wanted::read(|key| match key {
+                        let read = EmbedOptions::read(|key| match key {
                             "scenario" => value("data-switchyard"),
                             other => value(&format!("data-{other}")),
                         });
@@ -292,7 +292,7 @@ mod tests {
                         let address = value("src").unwrap();
                         let (_, query) = address.split_once('#').unwrap();
                         let asked: Vec<(String, String)> = form_urlencoded::parse(query.as_bytes()).into_owned().collect();
-                        let read = Wanted::read(|key| asked.iter().find(|one| one.0 == key).map(|one| one.1.clone()));
+                        let read = EmbedOptions::read(|key| asked.iter().find(|one| one.0 == key).map(|one| one.1.clone()));
                         prop_assert_eq!(&read, &Ok(wanted.clone()));
                         prop_assert_eq!(value("title"), Some(title.clone()));
                     }

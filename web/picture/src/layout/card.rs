@@ -7,7 +7,7 @@ use switchyard::view::{ContainerStatus, Health, ResilienceView, TaskView, View, 
 
 /// How much a card has room for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Room {
+pub struct CardSpace {
     /// Bars for running tasks.
     pub bars: usize,
     /// Slots for waiting tasks.
@@ -18,7 +18,7 @@ pub struct Room {
     pub names: usize,
 }
 
-impl Room {
+impl CardSpace {
     /// On one card of many.
     pub const SMALL: Self = Self { bars: 4, slots: 6, crates: 14, names: 6 };
     /// On one card of a few.
@@ -59,7 +59,7 @@ impl Chip {
 
 /// What can be seen of a container.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Crate {
+pub struct ContainerModel {
     pub id: ContainerId,
     pub name: String,
     /// Its service, as a colour.
@@ -83,7 +83,7 @@ pub fn crate_class(status: ContainerStatus) -> &'static str {
 
 /// What can be seen of a worker.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Face {
+pub struct WorkerModel {
     pub id: NodeId,
     pub name: String,
     pub health: Health,
@@ -98,7 +98,7 @@ pub struct Face {
     /// Those that do I/O.
     pub blocked: Vec<Chip>,
     pub slots: usize,
-    pub containers: Vec<Crate>,
+    pub containers: Vec<ContainerModel>,
     /// `None` when the run has no containers at all.
     pub container_count: Option<usize>,
     /// True when there is room for their names.
@@ -119,9 +119,9 @@ fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
     }
 }
 
-impl Face {
+impl WorkerModel {
     /// What can be seen of `worker` now.
-    pub fn of(worker: &WorkerView, view: &View, room: Room, cut: Option<String>) -> Self {
+    pub fn of(worker: &WorkerView, view: &View, room: CardSpace, cut: Option<String>) -> Self {
         let now = view.now;
         let own = view.containers.iter().filter(|container| container.node == Some(worker.id));
         let used = |place: usize| {
@@ -129,7 +129,7 @@ impl Face {
             (all > 0.0).then(|| (used / all * 100.0) as u8)
         };
         let blocked = worker.queue.blocked.iter().take(room.slots);
-        let limit = worker.queue.limit.map_or(Room::SMALL.slots, |limit| limit as usize);
+        let limit = worker.queue.limit.map_or(CardSpace::SMALL.slots, |limit| limit as usize);
         Self {
             id: worker.id,
             name: worker.name.clone(),
@@ -152,7 +152,7 @@ impl Face {
             container_count: (!view.services.is_empty()).then(|| own.clone().count()),
             containers: own
                 .take(room.crates)
-                .map(|container| Crate {
+                .map(|container| ContainerModel {
                     id: container.id,
                     name: container.name.clone(),
                     service: container.service.0 % 8,
@@ -181,17 +181,17 @@ impl Face {
     /// What it does, in a word or two.
     pub fn state(&self, lang: Lang) -> String {
         match (self.health, self.running.first()) {
-            _ if let ("barred", duty) = self.condition() => lang.say(duty).to_owned(),
+            _ if let ("barred", duty) = self.condition() => lang.translate(duty).to_owned(),
             (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => {
                 lang.fill(Text::RunningAnd, &[&first.name, &(self.running_count - 1).to_string()])
             }
             (Health::Up | Health::Slow, Some(first)) => first.name.clone(),
-            (Health::Up, None) if self.suspected || self.cordoned => lang.say(self.condition().1).to_owned(),
+            (Health::Up, None) if self.suspected || self.cordoned => lang.translate(self.condition().1).to_owned(),
             (Health::Up, None) => match self.container_count {
-                None | Some(0) => lang.say(self.duty.unwrap_or(Text::Idle)).to_owned(),
+                None | Some(0) => lang.translate(self.duty.unwrap_or(Text::Idle)).to_owned(),
                 Some(count) => lang.count(count as u64, Text::ContainerCountOne, Text::ContainerCount),
             },
-            _ => lang.say(self.condition().1).to_owned(),
+            _ => lang.translate(self.condition().1).to_owned(),
         }
     }
 }

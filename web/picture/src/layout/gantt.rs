@@ -4,7 +4,7 @@ use crate::frame::Frame;
 use crate::ticks;
 use switchyard::clock::Time;
 use switchyard::ids::NodeId;
-use switchyard::view::{Health, Span, Stretch};
+use switchyard::view::{Health, Span, TaskPhase};
 
 /// More bars than this in one window and the window becomes shorter: bars would be too short to read and point at.
 pub const BARS: usize = 400;
@@ -67,8 +67,8 @@ impl Row {
     pub fn lane(&self, span: &Span) -> u32 {
         let lane = u32::from(span.lane).min(LANES - 1);
         match span.stretch {
-            Stretch::Run => lane,
-            Stretch::Io => self.runs + lane,
+            TaskPhase::Run => lane,
+            TaskPhase::Io => self.runs + lane,
         }
     }
 }
@@ -80,7 +80,7 @@ fn lanes(shown: &[&Span]) -> Vec<[u32; 2]> {
         if lanes.len() <= span.node.index() {
             lanes.resize(span.node.index() + 1, [0; 2]);
         }
-        let most = &mut lanes[span.node.index()][usize::from(span.stretch == Stretch::Io)];
+        let most = &mut lanes[span.node.index()][usize::from(span.stretch == TaskPhase::Io)];
         *most = (u32::from(span.lane) + 1).min(LANES).max(*most);
     }
     lanes

@@ -43,7 +43,7 @@ pub struct Cell {
 }
 
 /// A part of the way from a fault to the next answer.
-pub struct Stretch {
+pub struct Interval {
     pub name: &'static str,
     /// 0 for the silence, then the phases of [`Failover`].
     pub phase: usize,
@@ -87,7 +87,7 @@ fn waiting(lane: &Frame) -> Option<Duration> {
 pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let names = names(lanes, lang);
     if let Some((name, broken)) = names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?))) {
-        return Some(lang.fill(Text::LaneBroke, &[name, lang.say(promise_text(broken.invariant))]));
+        return Some(lang.fill(Text::LaneBroke, &[name, lang.translate(promise_text(broken.invariant))]));
     }
     lanes.iter().find_map(|lane| probe(lane).failover)?;
     let those = |is: &dyn Fn(&Frame) -> bool| {
@@ -100,7 +100,7 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     let [least, most] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(seconds);
     let after = |time: &str| those(&|lane| seconds(probe(lane).last_outage) == time);
     Some(match () {
-        () if back.is_empty() => lang.say(Text::LanesWho).to_owned(),
+        () if back.is_empty() => lang.translate(Text::LanesWho).to_owned(),
         () if !out.is_empty() => lang.fill(Text::LanesSome, &[&back, &out]),
         () if least == most => lang.fill(Text::LanesAlike, &[&least]),
         () => lang.fill(Text::LanesAll, &[&after(&least), &least, &after(&most), &most]),
@@ -113,13 +113,13 @@ pub fn status(lane: &Frame, lang: Lang) -> Cell {
     let bad = |text, value: &str| Cell { is_bad: true, ..plain(format!("× {}", lang.fill(text, &[value]))) };
     let outage = seconds(probe.last_outage);
     match (lane.view.broken, waiting(lane)) {
-        (Some(broken), _) => bad(Text::LaneBroken, lang.say(promise_text(broken.invariant))),
+        (Some(broken), _) => bad(Text::LaneBroken, lang.translate(promise_text(broken.invariant))),
         _ if probe.unavailable => bad(Text::LaneSilent, &outage),
         (_, Some(waited)) => bad(Text::LaneSilent, &seconds(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
-        _ if probe.answered == 0 => plain(lang.say(Text::LaneStarts)),
+        _ if probe.answered == 0 => plain(lang.translate(Text::LaneStarts)),
         _ if probe.failover.is_some() => plain(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage]))),
-        _ => plain(format!("✓ {}", lang.say(Text::LaneAnswers))),
+        _ => plain(format!("✓ {}", lang.translate(Text::LaneAnswers))),
     }
 }
 
@@ -128,15 +128,15 @@ fn has_probe(lane: &Frame) -> bool {
 }
 
 /// What a lane has been busy with since its leader's last fault.
-pub fn failover(lane: &Frame, lang: Lang) -> Vec<Stretch> {
+pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
     let Some((Failover { fault, phases, answered }, profile)) = probe(lane).failover.zip(profile(&lane.view)) else {
         return Vec::new();
     };
     let later =
         (1..).zip(phases).filter_map(|(phase, at)| Some((phase, phrase(lang, profile.failover[phase - 1]), at?)));
-    let begins: Vec<_> = [(0, lang.say(Text::Silence), fault)].into_iter().chain(later).collect();
+    let begins: Vec<_> = [(0, lang.translate(Text::Silence), fault)].into_iter().chain(later).collect();
     let ends = begins.iter().skip(1).map(|(.., at)| *at).chain([answered.unwrap_or(lane.view.now)]);
-    begins.iter().zip(ends).map(|(&(phase, name, at), end)| Stretch { name, phase, length: end.since(at) }).collect()
+    begins.iter().zip(ends).map(|(&(phase, name, at), end)| Interval { name, phase, length: end.since(at) }).collect()
 }
 
 /// A length that holds the failover of every lane. It doubles, so that bars grow and do not shrink with every frame.
@@ -191,13 +191,13 @@ pub fn rosetta(lanes: &[Frame], lang: Lang) -> Vec<Row> {
                 let latest = nodes.map(|node| node.current_term).max().unwrap_or_default();
                 format!("{word} {}", Vocabulary::of(&lane.view, lang).label(latest))
             }
-            LEADS => {
-                lane.leader().map_or_else(|| lang.say(Text::NobodyYet).to_owned(), |it| format!("{word} {}", it.name))
-            }
+            LEADS => lane
+                .leader()
+                .map_or_else(|| lang.translate(Text::NobodyYet).to_owned(), |it| format!("{word} {}", it.name)),
             COMMITTED => format!("{word} {}", nodes.map(|node| node.commit_index.0).max().unwrap_or(0)),
             _ => word.to_owned(),
         };
-        let aside = if is_current { lang.say(Text::JustNow) } else { "" };
+        let aside = if is_current { lang.translate(Text::JustNow) } else { "" };
         Cell { is_current, aside: aside.to_owned(), ..plain(text) }
     };
     let cells =
@@ -211,7 +211,7 @@ pub fn costs(lanes: &[Frame], lang: Lang) -> Vec<Row> {
         return Vec::new();
     }
     let found = |label, cell: fn(ProbeFigures) -> Cell| Row {
-        label: lang.say(label),
+        label: lang.translate(label),
         cells: lanes.iter().map(probe).map(cell).collect(),
     };
     let ruled = |row: usize, read: fn(&Frame) -> f64| {
@@ -226,7 +226,7 @@ pub fn costs(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     };
     vec![
         found(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(seconds(it.longest_outage)) }),
-        Row { label: lang.say(Text::AllOutages), cells: lanes.iter().map(outage).collect() },
+        Row { label: lang.translate(Text::AllOutages), cells: lanes.iter().map(outage).collect() },
         ruled(MESSAGES, |lane| probe(lane).messages),
         ruled(ROUND_TRIPS, |lane| probe(lane).round_trips),
         ruled(DISK_WRITES, |lane| probe(lane).disk_writes / lane.view.control.len() as f64),
@@ -266,7 +266,10 @@ pub fn conditions(run: &Frame, lang: Lang) -> String {
         false => format!("{time} ({})", lang.list(&lanes)),
     };
     said.push(
-        lang.fill(Text::Timers, &[&times.into_iter().map(told).collect::<Vec<_>>().join(lang.say(Text::ListComma))]),
+        lang.fill(
+            Text::Timers,
+            &[&times.into_iter().map(told).collect::<Vec<_>>().join(lang.translate(Text::ListComma))],
+        ),
     );
     said.join(if lang == Lang::Zh { "" } else { " " })
 }

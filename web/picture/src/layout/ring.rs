@@ -33,7 +33,7 @@ pub struct Ballot {
 
 /// What can be seen of a control node.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Seat {
+pub struct ControlNodeModel {
     pub id: ReplicaId,
     pub name: String,
     pub role: Role,
@@ -51,7 +51,7 @@ pub struct Seat {
     pub ballots: Vec<Ballot>,
 }
 
-impl Seat {
+impl ControlNodeModel {
     pub fn of(node: &ControlView, all: &[ControlView], words: Vocabulary) -> Self {
         let replica = &node.replica;
         let place = |id: ReplicaId| all.iter().position(|other| other.id == id);
@@ -133,7 +133,7 @@ pub fn ballot_at(ballot: &Ballot, place: usize, count: usize) -> [f64; 2] {
 }
 
 /// Who leads, in which term, with how many votes or entries; nothing where the ring has no room for it.
-pub fn middle_said(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
+pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
     let nodes = &frame.view.control;
     if nodes.len() < 3 {
         return None;
@@ -154,7 +154,7 @@ pub fn middle_said(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
             let needed = candidate.replica.membership.voters.len() / 2 + 1;
             lang.fill(Text::RingVotes, &[&candidate.name, &granted.to_string(), &needed.to_string()])
         }
-        (None, None) => lang.say(Text::RingNobody).to_owned(),
+        (None, None) => lang.translate(Text::RingNobody).to_owned(),
     };
     Some([
         words.fill(Text::TermNumber, &[&words.label(term)]),

@@ -26,7 +26,7 @@ pub fn side_by_side(workers: usize) -> (usize, usize) {
 }
 
 /// What chooses a node, and what orders a queue.
-pub fn policies_said(view: &View, lang: Lang) -> [&'static str; 2] {
+pub fn policies_label(view: &View, lang: Lang) -> [&'static str; 2] {
     let balancer = match view.place_policy.key {
         "balancer" => name_of_key::<Balance>(lang, view.balance_policy.key),
         key => name_of_key::<Place>(lang, key),

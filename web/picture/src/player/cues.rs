@@ -2,7 +2,7 @@
 
 use super::{BATCH, Player};
 use crate::cue::run_up;
-use crate::speed::Carry;
+use crate::speed::TimeRemainder;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
 use switchyard::session::Advanced;
@@ -78,7 +78,7 @@ impl Player {
             }
         };
         session.seek(now);
-        self.carry = Carry::default();
+        self.carry = TimeRemainder::default();
         found
     }
 }
@@ -93,7 +93,7 @@ mod tests {
     fn presented(key: &str) -> Player {
         let place = library::builtins().position(|(known, _)| known == key).unwrap();
         let mut player = Player::new(library::builtin(place).unwrap()).unwrap();
-        player.attune(false, false, true);
+        player.set_easing(false, false, true);
         player.set_playing(false);
         player
     }

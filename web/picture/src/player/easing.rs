@@ -118,7 +118,7 @@ mod tests {
     /// Watches a run to its end: for how long it was slowed down in all, and how many leaders were elected meanwhile.
     fn watch(scenario: Scenario) -> (Duration, usize) {
         let mut player = Player::new(scenario).unwrap();
-        player.attune(true, true, false);
+        player.set_easing(true, true, false);
         let (mut slowed, mut elected, mut frame) = (Duration::ZERO, 0, player.frame());
         while player.playing() {
             player.pass(FRAME, || false);
@@ -152,7 +152,7 @@ mod tests {
     #[test]
     fn an_election_takes_seconds_to_watch_and_a_choice_of_speed_counts() {
         let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
-        player.attune(true, true, false);
+        player.set_easing(true, true, false);
         player.seek(Time(4_000_000));
         let chosen = player.frame().speed;
         let leader = player.frame().leader().unwrap().name.clone();

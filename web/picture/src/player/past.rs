@@ -1,17 +1,17 @@
 //! The player's history: undo and redo, branches, stops and jumps.
 
 use super::{BATCH, Player, STOPS_MAX, speed_for};
-use crate::speed::Carry;
+use crate::speed::TimeRemainder;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
-use switchyard::predicate::{Happening, Mistake, Predicate};
+use switchyard::predicate::{EventCategory, ParseError, Predicate};
 use switchyard::session::{Advanced, BranchId, Deed, Rejected, Watch};
 
 impl Player {
     /// After another scenario has taken the place of the one that ran.
     pub(super) fn begin_again(&mut self) {
         self.run += 1;
-        self.carry = Carry::default();
+        self.carry = TimeRemainder::default();
         self.behind = false;
         self.alarmed = false;
         self.easing.renew();
@@ -21,7 +21,7 @@ impl Player {
         self.cues = None;
         // What was waited for may name what is not there any more.
         let session = self.session.borrow();
-        self.subject = switchyard::subject::Subject::of(session.scenario());
+        self.subject = switchyard::subject::PictureKind::of(session.scenario());
         let names = session.names();
         let kept = self.watch.predicates().filter(|predicate| predicate.check(&names).is_ok()).cloned();
         self.watch = Watch::new(kept.collect::<Vec<_>>());
@@ -36,7 +36,7 @@ impl Player {
         };
         if deed.is_some() {
             self.playing = false;
-            self.carry = Carry::default();
+            self.carry = TimeRemainder::default();
         }
         if self.session.borrow().run() != before {
             self.speed = speed_for(self.session.borrow().scenario());
@@ -54,7 +54,7 @@ impl Player {
     ///
     /// # Errors
     /// What is wrong with it, and where.
-    pub fn stop_when(&mut self, sentence: &str) -> Result<(), Mistake> {
+    pub fn stop_when(&mut self, sentence: &str) -> Result<(), ParseError> {
         let predicate = Predicate::parse(sentence)?;
         let session = self.session.borrow();
         predicate.check(&session.names())?;
@@ -81,9 +81,9 @@ impl Player {
 
     /// Goes to the next event of a kind, or to the last before this moment, and stops. `None` when there is none, or none
     /// was found before `enough`.
-    pub fn jump(&mut self, kind: Happening, forward: bool, mut enough: impl FnMut() -> bool) -> Option<Seq> {
+    pub fn jump(&mut self, kind: EventCategory, forward: bool, mut enough: impl FnMut() -> bool) -> Option<Seq> {
         (self.playing, self.sought) = (false, None);
-        self.carry = Carry::default();
+        self.carry = TimeRemainder::default();
         let mut session = self.session.borrow_mut();
         let known = if forward { session.next_known(kind) } else { session.last_known(kind) };
         if known.is_some() || !forward {

@@ -1,7 +1,7 @@
 //! Seeking. A script may make every event slow, and one from a link is untrusted: its run gets to a far moment a part at a time.
 
 use super::{BATCH, Player};
-use crate::speed::Carry;
+use crate::speed::TimeRemainder;
 use switchyard::clock::Time;
 use switchyard::hint;
 use switchyard::link::Link;
@@ -41,7 +41,7 @@ impl Player {
 
     /// Goes to a moment; never beyond where the run ends. A scripted run may [lag](Self::lags) behind it for a while.
     pub fn seek(&mut self, to: Time) {
-        self.carry = Carry::default();
+        self.carry = TimeRemainder::default();
         self.goal = None;
         self.easing.renew();
         let mut session = self.session.borrow_mut();

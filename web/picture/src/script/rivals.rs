@@ -15,7 +15,7 @@ use switchyard::retry::Retry;
 use switchyard::scenario::{Policies, Scenario, from_text};
 use switchyard::script::{Fault, Role};
 use switchyard::session::Session;
-use switchyard::view::Stretch;
+use switchyard::view::TaskPhase;
 
 /// Steps between 2 looks at the clock.
 const BATCH: u64 = 1_000;
@@ -26,7 +26,7 @@ const BARS_MAX: usize = 240;
 
 /// Who made a schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Who {
+pub enum ScheduleAuthor {
     /// The reader's script.
     Own,
     /// The built-in policy with this key.
@@ -70,7 +70,7 @@ pub enum Outcome {
 #[derive(Clone, Debug)]
 pub struct Row {
     /// Whose it is.
-    pub who: Who,
+    pub who: ScheduleAuthor,
     /// `None` until it is known.
     pub outcome: Option<Outcome>,
     scenario: Rc<Scenario>,
@@ -147,17 +147,17 @@ pub fn under(policies: &Policies, role: Role, key: &str) -> Option<Policies> {
     from_text(&written.to_string()).ok()
 }
 
-impl Who {
+impl ScheduleAuthor {
     /// Its name.
     pub fn name(self, role: Role, lang: Lang) -> &'static str {
         match (self, role) {
-            (Self::Own, _) => lang.say(Text::ScriptYours),
-            (Self::Optimum, _) => lang.say(Text::RivalOptimum),
+            (Self::Own, _) => lang.translate(Text::ScriptYours),
+            (Self::Optimum, _) => lang.translate(Text::RivalOptimum),
             (Self::Builtin(key), Role::Queue) => name_of_key::<Queue>(lang, key),
             (Self::Builtin(key), Role::Balance) => name_of_key::<Balance>(lang, key),
             (Self::Builtin(key), Role::Place) => name_of_key::<Place>(lang, key),
             (Self::Builtin(key), Role::Retry) => name_of_key::<Retry>(lang, key),
-            (Self::Builtin(_), _) => lang.say(Text::RivalHorizontal),
+            (Self::Builtin(_), _) => lang.translate(Text::RivalHorizontal),
         }
     }
 }
@@ -175,7 +175,7 @@ pub struct Rivals {
 impl Rivals {
     /// Begins a comparison. Rows of an `earlier` one are kept where their scenario is the same, so an edit costs 1 run.
     pub fn new(scenario: &Scenario, role: Role, earlier: Option<&Self>) -> Self {
-        let known = |who: Who, scenario: &Scenario| {
+        let known = |who: ScheduleAuthor, scenario: &Scenario| {
             let rows = &earlier.filter(|earlier| earlier.role == role)?.rows;
             rows.iter().find(|row| row.who == who && *row.scenario == *scenario).cloned()
         };
@@ -185,10 +185,10 @@ impl Rivals {
         let builtin = keys(role).iter().filter_map(|key| {
             let mut scenario = scenario.clone();
             scenario.policies = under(&scenario.policies, role, key)?;
-            Some(row(Who::Builtin(key), scenario))
+            Some(row(ScheduleAuthor::Builtin(key), scenario))
         });
-        let mut rows: Vec<_> = [row(Who::Own, scenario.clone())].into_iter().chain(builtin).collect();
-        rows.extend(rows.get(1).and_then(|plainest| known(Who::Optimum, &plainest.scenario)));
+        let mut rows: Vec<_> = [row(ScheduleAuthor::Own, scenario.clone())].into_iter().chain(builtin).collect();
+        rows.extend(rows.get(1).and_then(|plainest| known(ScheduleAuthor::Optimum, &plainest.scenario)));
         Self { role, rows, running: None }
     }
 
@@ -204,9 +204,9 @@ impl Rivals {
             };
             if session.advance(Time::NEVER, BATCH) || session.is_over() {
                 let outcome = outcome(&session, self.role);
-                let is_plain = self.role == Role::Queue && self.rows[place].who == Who::Builtin("fcfs");
+                let is_plain = self.role == Role::Queue && self.rows[place].who == ScheduleAuthor::Builtin("fcfs");
                 let best = is_plain.then(|| optimum(&session, &outcome)).flatten();
-                self.rows.extend(best.map(|best| Row { who: Who::Optimum, outcome: Some(best), scenario }));
+                self.rows.extend(best.map(|best| Row { who: ScheduleAuthor::Optimum, outcome: Some(best), scenario }));
                 self.rows[place].outcome = Some(outcome);
             } else if steps >= STEPS_MAX {
                 self.rows[place].outcome = Some(Outcome::TooLong);
@@ -237,7 +237,7 @@ fn outcome(session: &Session, role: Role) -> Outcome {
 /// `None` where tasks run side by side, or in too many slices.
 fn bars(session: &Session) -> Option<Vec<Bar>> {
     let mut bars: Vec<Bar> = Vec::new();
-    for span in session.spans().iter().filter(|span| span.stretch == Stretch::Run && span.end != Some(span.start)) {
+    for span in session.spans().iter().filter(|span| span.stretch == TaskPhase::Run && span.end != Some(span.start)) {
         let (end, is_full) = (span.end.unwrap_or(session.now()), bars.len() == BARS_MAX);
         match bars.last_mut() {
             Some(last) if last.end > span.start || is_full => return None,

@@ -1,7 +1,7 @@
 //! A comparison in words: each value, which are best, and the sentence about the script.
 
 use super::fault_sentence;
-use super::rivals::{Measure, Outcome, Rivals, Row, Who, measures};
+use super::rivals::{Measure, Outcome, Rivals, Row, ScheduleAuthor, measures};
 use crate::numbers::short;
 use crate::text::{Lang, Text};
 use switchyard::exercise::Judged;
@@ -71,19 +71,20 @@ impl Rivals {
         let own = self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
         match &own.outcome {
             Some(Outcome::Halted(fault)) => return Some(lang.fill(Text::RivalHalts, &[&fault_sentence(lang, fault)])),
-            Some(Outcome::TooLong) => return Some(lang.say(Text::RivalTooLong).to_owned()),
+            Some(Outcome::TooLong) => return Some(lang.translate(Text::RivalTooLong).to_owned()),
             _ => {}
         }
         if let Some(work) = self.shortfall(own) {
             return Some(lang.fill(Text::RivalUndone, &[&short(work.undone, 0), &short(work.offered, 0)]));
         }
         let name = |row: &Row| row.who.name(self.role, lang);
-        let builtin = || self.rows.iter().filter(|row| matches!(row.who, Who::Builtin(_)) && row.work().is_some());
+        let builtin =
+            || self.rows.iter().filter(|row| matches!(row.who, ScheduleAuthor::Builtin(_)) && row.work().is_some());
         if let Some(twin) = builtin().find(|row| self.changes(lang, row, own).is_empty()) {
             return Some(lang.fill(Text::RivalSame, &[name(twin)]));
         }
         let rival = builtin().take(2).last()?;
-        let changes = self.changes(lang, rival, own).join(lang.say(Text::RivalAnd));
+        let changes = self.changes(lang, rival, own).join(lang.translate(Text::RivalAnd));
         Some(lang.fill(Text::RivalAgainst, &[name(rival), &changes]))
     }
 
@@ -93,7 +94,7 @@ impl Rivals {
             let values = [from.value(place), to.value(place)];
             let [old, new] = values.map(|value| value.map_or_else(|| "–".to_owned(), |value| shown(measure, value)));
             let text = if values[1] < values[0] { Text::RivalFalls } else { Text::RivalRises };
-            (old != new).then(|| lang.fill(text, &[lang.say(measure.label), &old, &new]))
+            (old != new).then(|| lang.fill(text, &[lang.translate(measure.label), &old, &new]))
         };
         measures(self.role).iter().enumerate().filter_map(change).collect()
     }
@@ -126,7 +127,7 @@ mod tests {
         };
         let rows: Vec<_> = rivals.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
         assert_eq!(rows, ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.5 s, 20 s", "5.1 s, 21 s"]);
-        assert_eq!(rivals.rows[4].who, Who::Optimum);
+        assert_eq!(rivals.rows[4].who, ScheduleAuthor::Optimum);
     }
 
     #[test]
@@ -184,7 +185,7 @@ mod tests {
         for (path, value) in [("nodes.0.cpu", "2"), ("script", "[{at: 2s, pause: cpu}, {at: 3s, resume: cpu}]")] {
             let scenario = sample(Role::Queue).0.with(&[(path, value)]).unwrap();
             let rivals = finished(&scenario, Role::Queue, "fn key(task, now) { 1 }");
-            assert!(rivals.rows.iter().all(|row| row.who != Who::Optimum), "{path}");
+            assert!(rivals.rows.iter().all(|row| row.who != ScheduleAuthor::Optimum), "{path}");
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::layout::chart::{self, Chart, Scaled, path};
 use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard::clock::Time;
-use switchyard_diagram::svg::{Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 20.0;
 const GAP: f64 = 32.0;
@@ -17,7 +17,7 @@ const AROUND: f64 = 62.0;
 const VALUES: f64 = 48.0;
 
 /// Draws the charts; tells how high all of them are.
-pub fn charts(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
+pub fn charts(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let until = frame.view.now;
     let charts = all(frame);
     let columns = if width < 640.0 { 1 } else { 2 };
@@ -38,27 +38,27 @@ pub fn told(frame: &Frame, lang: Lang) -> Vec<String> {
         let last =
             chart.lines.iter().filter_map(|line| line.values.iter().rev().find_map(|value| *value)).fold(0.0, f64::max);
         let most = chart.lines.iter().flat_map(|line| &line.values).flatten().copied().fold(0.0, f64::max);
-        lang.fill(Text::ChartLabel, &[lang.say(chart.title), &(chart.told)(last), &(chart.told)(most)])
+        lang.fill(Text::ChartLabel, &[lang.translate(chart.title), &(chart.told)(last), &(chart.told)(most)])
     };
     charts.iter().map(words).collect()
 }
 
-fn look(class: &str) -> Look {
+fn look(class: &str) -> Style {
     match class {
-        "waiting" | "p95" => Look::line(Ink::Class1, 2.0).dash("5 2"),
-        "p99" => Look::line(Ink::Class2, 2.0).dash("2 2"),
-        _ => Look::line(Ink::Accent, 2.0),
+        "waiting" | "p95" => Style::line(Colour::Class1, 2.0).dash("5 2"),
+        "p99" => Style::line(Colour::Class2, 2.0).dash("2 2"),
+        _ => Style::line(Colour::Accent, 2.0),
     }
 }
 
-fn draw(pen: &mut Pen, lang: Lang, chart: &Chart, until: Time, width: f64) {
-    pen.text(0.0, 14.0, Type::new(13.0, Ink::Text).bold(), lang.say(chart.title));
+fn draw(pen: &mut SvgBuilder, lang: Lang, chart: &Chart, until: Time, width: f64) {
+    pen.text(0.0, 14.0, TextStyle::new(13.0, Colour::Text).bold(), lang.translate(chart.title));
     let mut x = width;
     for line in chart.lines.iter().rev() {
         let Some(name) = line.name else { continue };
-        let name = lang.say(name);
+        let name = lang.translate(name);
         x -= width_of(name, 11.5);
-        pen.text(x, 14.0, Type::new(11.5, Ink::Soft), name);
+        pen.text(x, 14.0, TextStyle::new(11.5, Colour::Soft), name);
         x -= 24.0;
         pen.line([x, 10.0, x + 18.0, 10.0], look(line.class));
         x -= 12.0;
@@ -68,8 +68,8 @@ fn draw(pen: &mut Pen, lang: Lang, chart: &Chart, until: Time, width: f64) {
     pen.moved(VALUES, 28.0, 1.0, |pen| {
         for part in [0.0, 0.5, 1.0] {
             let y = PLOT * (1.0 - part);
-            pen.line([0.0, y, plot, y], Look::line(Ink::Line, 1.0));
-            pen.text(-8.0, y + 4.0, Type::new(11.0, Ink::Soft).end(), &(chart.told)(top * part));
+            pen.line([0.0, y, plot, y], Style::line(Colour::Line, 1.0));
+            pen.text(-8.0, y + 4.0, TextStyle::new(11.0, Colour::Soft).end(), &(chart.told)(top * part));
         }
         for (line, values) in chart.lines.iter().zip(&lines) {
             let data = path(values, top, steps, [plot, PLOT]);
@@ -79,9 +79,9 @@ fn draw(pen: &mut Pen, lang: Lang, chart: &Chart, until: Time, width: f64) {
         }
         for (at, label) in ticks::times(Time::ZERO, until, 5) {
             let x = at.0 as f64 / until.0.max(1) as f64 * plot;
-            pen.line([x, PLOT, x, PLOT + 4.0], Look::line(Ink::Strong, 1.0));
+            pen.line([x, PLOT, x, PLOT + 4.0], Style::line(Colour::Strong, 1.0));
             let x = x.min(plot - width_of(&label, 11.0) / 2.0);
-            pen.text(x, PLOT + 17.0, Type::new(11.0, Ink::Soft).middle(), &label);
+            pen.text(x, PLOT + 17.0, TextStyle::new(11.0, Colour::Soft).middle(), &label);
         }
     });
 }

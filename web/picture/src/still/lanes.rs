@@ -4,7 +4,7 @@
 use super::sample::{self, Legend, Sample, mean};
 use super::words::fitted;
 use crate::frame::Frame;
-use crate::layout::space_time::backdrop::{self, Classes, Stretch, What};
+use crate::layout::space_time::backdrop::{self, Classes, Interval, LaneState};
 use crate::layout::space_time::marks::{Dot, Line, Marks, Weight};
 use crate::layout::space_time::plan::{Owner, Rows, SPANS, Window, fitting};
 use crate::text::{Lang, Text};
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::Role;
 use switchyard::trace::MessageKind;
-use switchyard_diagram::svg::{Ink, Look, Pen, Type, number};
+use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle, number};
 
 const MARGIN: f64 = 20.0;
 const NAMES: f64 = 84.0;
@@ -22,13 +22,13 @@ const TOP: f64 = 36.0;
 const LINES: usize = 260;
 
 /// How the lines of one look are told apart: colour, quarters of a pixel, percent, dashed.
-type Stroke = (Ink, u8, u8, bool);
+type Stroke = (Colour, u8, u8, bool);
 
 struct Picture<'a> {
     frame: &'a Frame,
     rows: Rows,
     window: Window,
-    stretches: Vec<Stretch>,
+    stretches: Vec<Interval>,
     classes: Classes,
     lane: f64,
     left: f64,
@@ -36,7 +36,7 @@ struct Picture<'a> {
 }
 
 /// Draws the diagram; tells how high it is.
-pub fn lanes(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
+pub fn lanes(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let rows = Rows::of(frame, None);
     let now = frame.view.now;
     let session = frame.session();
@@ -65,9 +65,9 @@ pub fn lanes(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
         picture.dot(pen, dot);
     }
     let bottom = TOP + lane * picture.rows.owners.len() as f64;
-    pen.line([picture.right, TOP, picture.right, bottom], Look::line(Ink::Accent, 1.5));
+    pen.line([picture.right, TOP, picture.right, bottom], Style::line(Colour::Accent, 1.5));
     legend.extend(sample::classes(frame, lang));
-    bottom + 12.0 + sample::legend(pen, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Ink::Panel)
+    bottom + 12.0 + sample::legend(pen, &legend, [MARGIN, bottom + 12.0], width - 2.0 * MARGIN, Colour::Panel)
 }
 
 impl Picture<'_> {
@@ -80,31 +80,36 @@ impl Picture<'_> {
     }
 
     /// The time axis, the lanes and their names.
-    fn ground(&self, pen: &mut Pen, lang: Lang) {
+    fn ground(&self, pen: &mut SvgBuilder, lang: Lang) {
         let bottom = TOP + self.lane * self.rows.owners.len() as f64;
         let most = ((self.right - self.left) / 110.0).max(2.0) as u64;
         for (at, label) in ticks::times(self.window.from, self.window.to(), most) {
             let x = self.x(at);
-            pen.line([x, TOP, x, bottom], Look::line(Ink::Line, 1.0));
+            pen.line([x, TOP, x, bottom], Style::line(Colour::Line, 1.0));
             let x = x.clamp(self.left + 14.0, self.right - 14.0);
-            pen.text(x, TOP - 10.0, Type::new(11.0, Ink::Soft).middle(), &label);
+            pen.text(x, TOP - 10.0, TextStyle::new(11.0, Colour::Soft).middle(), &label);
         }
         let alone = self.frame.view.control.is_empty();
         for (row, owner) in self.rows.owners.iter().enumerate() {
             let name = match *owner {
-                Owner::Clients => lang.say(Text::LaneClients).to_owned(),
-                Owner::Gateway => lang.say(Text::Gateway).to_owned(),
-                Owner::Control(_) if alone => lang.say(Text::LaneControl).to_owned(),
+                Owner::Clients => lang.translate(Text::LaneClients).to_owned(),
+                Owner::Gateway => lang.translate(Text::Gateway).to_owned(),
+                Owner::Control(_) if alone => lang.translate(Text::LaneControl).to_owned(),
                 Owner::Control(id) => self.frame.replica_name(id),
                 Owner::Worker(id) => self.frame.node_name(id),
             };
             let y = self.y(row);
-            pen.line([self.left, y, self.right, y], Look::line(Ink::Line, 1.0));
-            pen.text(self.left - 10.0, y + 4.2, Type::new(12.0, Ink::Text).end(), &fitted(&name, 12.0, NAMES - 12.0));
+            pen.line([self.left, y, self.right, y], Style::line(Colour::Line, 1.0));
+            pen.text(
+                self.left - 10.0,
+                y + 4.2,
+                TextStyle::new(12.0, Colour::Text).end(),
+                &fitted(&name, 12.0, NAMES - 12.0),
+            );
         }
     }
 
-    fn stretch(&self, pen: &mut Pen, lang: Lang, stretch: &Stretch, legend: &mut Legend) {
+    fn stretch(&self, pen: &mut SvgBuilder, lang: Lang, stretch: &Interval, legend: &mut Legend) {
         let left = self.x(stretch.from).max(self.left);
         let right = self.x(stretch.to.min(self.window.to())).min(self.right);
         if right <= left {
@@ -113,27 +118,27 @@ impl Picture<'_> {
         let y = self.y(stretch.row);
         let bar = |part: f64| [left, y - self.lane * part / 2.0, (right - left).max(1.0), self.lane * part];
         match stretch.what {
-            What::Role(term, Role::Leader) => {
-                pen.rect(bar(0.78), 3.0, Look::fill(Ink::term(term)).thin(0.3));
+            LaneState::Role(term, Role::Leader) => {
+                pen.rect(bar(0.78), 3.0, Style::fill(Colour::term(term)).thin(0.3));
                 mean(legend, lang, Sample::Crown(term), Text::Leader);
             }
-            What::Role(term, Role::Candidate | Role::PreCandidate) => {
-                pen.hatch(bar(0.78), 6.0, Look::line(Ink::term(term), 2.5));
+            LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
+                pen.hatch(bar(0.78), 6.0, Style::line(Colour::term(term), 2.5));
                 mean(legend, lang, Sample::Candidate(term), Text::Candidate);
             }
-            What::Role(_, Role::Follower) => {}
-            What::Down => {
-                pen.rect([left, y - 1.5, right - left, 3.0], 0.0, Look::fill(Ink::Panel));
-                pen.line([left, y, right, y], Look::line(Ink::Bad, 1.4).dash("4 3"));
-                mean(legend, lang, Sample::Stroke(Ink::Bad, "4 3"), Text::Crashed);
+            LaneState::Role(_, Role::Follower) => {}
+            LaneState::Down => {
+                pen.rect([left, y - 1.5, right - left, 3.0], 0.0, Style::fill(Colour::Panel));
+                pen.line([left, y, right, y], Style::line(Colour::Bad, 1.4).dash("4 3"));
+                mean(legend, lang, Sample::Stroke(Colour::Bad, "4 3"), Text::Crashed);
             }
-            What::Run(class, _) => pen.rect(bar(0.46), 2.0, Look::fill(Ink::class(class.0)).thin(0.32)),
+            LaneState::Run(class, _) => pen.rect(bar(0.46), 2.0, Style::fill(Colour::class(class.0)).thin(0.32)),
         }
     }
 
-    fn lines(&self, pen: &mut Pen, lang: Lang, lines: &[Line], legend: &mut Legend) {
+    fn lines(&self, pen: &mut SvgBuilder, lang: Lang, lines: &[Line], legend: &mut Legend) {
         let mut strokes: BTreeMap<Stroke, String> = BTreeMap::new();
-        let mut heads: BTreeMap<Ink, String> = BTreeMap::new();
+        let mut heads: BTreeMap<Colour, String> = BTreeMap::new();
         let mut lost = Vec::new();
         for line in lines {
             let Some(([x1, y1, x2, y2], ends_here)) = self.ends(line) else { continue };
@@ -157,12 +162,12 @@ impl Picture<'_> {
                 heads.entry(stroke.0).or_default().push_str(&head);
             }
         }
-        for ((ink, width, opacity, dashed), data) in &strokes {
-            let look = Look::line(*ink, f64::from(*width) / 4.0).pale(f64::from(*opacity) / 100.0);
+        for ((colour, width, opacity, dashed), data) in &strokes {
+            let look = Style::line(*colour, f64::from(*width) / 4.0).pale(f64::from(*opacity) / 100.0);
             pen.path(data, if *dashed { look.dash("4 3") } else { look });
         }
-        for (ink, data) in &heads {
-            pen.path(data, Look::fill(*ink));
+        for (colour, data) in &heads {
+            pen.path(data, Style::fill(*colour));
         }
         for at in &lost {
             sample::cross(pen, *at, 3.6, 2.0);
@@ -192,25 +197,29 @@ impl Picture<'_> {
         let class = line.task.and_then(|task| self.classes.known.get(task.index()));
         match (line.what, class) {
             (MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply, _) => {
-                (Ink::Soft, 3, 40, line.lost)
+                (Colour::Soft, 3, 40, line.lost)
             }
-            (_, Some(class)) => (Ink::class(class.0), 5, 90, line.lost),
-            (_, None) => (backdrop::term_of(&self.stretches, line).map_or(Ink::Soft, Ink::term), 5, 80, line.lost),
+            (_, Some(class)) => (Colour::class(class.0), 5, 90, line.lost),
+            (_, None) => {
+                (backdrop::term_of(&self.stretches, line).map_or(Colour::Soft, Colour::term), 5, 80, line.lost)
+            }
         }
     }
 
-    fn dot(&self, pen: &mut Pen, dot: &Dot) {
+    fn dot(&self, pen: &mut SvgBuilder, dot: &Dot) {
         let (x, y) = (self.x(dot.at), self.y(dot.row));
         let class = dot.task.and_then(|task| self.classes.known.get(task.index()));
         match dot.weight {
-            Weight::Light => pen.circle(x, y, 1.3, Look::fill(Ink::Soft).thin(0.5)),
-            Weight::Plain => pen.circle(x, y, 2.5, Look::fill(class.map_or(Ink::Text, |class| Ink::class(class.0)))),
+            Weight::Light => pen.circle(x, y, 1.3, Style::fill(Colour::Soft).thin(0.5)),
+            Weight::Plain => {
+                pen.circle(x, y, 2.5, Style::fill(class.map_or(Colour::Text, |class| Colour::class(class.0))))
+            }
             Weight::Crown => {
                 let data = "M-6 4L-7 -4L-3 0L0 -6L3 0L7 -4L6 4Z";
-                pen.moved(x, y, 1.0, |pen| pen.path(data, Look::fill(Ink::Text)));
+                pen.moved(x, y, 1.0, |pen| pen.path(data, Style::fill(Colour::Text)));
             }
             Weight::Fault => sample::cross(pen, [x, y], 4.5, 2.75),
-            Weight::Back => pen.line([x, y - 5.0, x, y + 5.0], Look::line(Ink::Good, 2.75)),
+            Weight::Back => pen.line([x, y - 5.0, x, y + 5.0], Style::line(Colour::Good, 2.75)),
         }
     }
 }

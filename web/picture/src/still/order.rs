@@ -17,8 +17,8 @@ use switchyard::session::Session;
 use switchyard::trace::Sink;
 use switchyard::world::World;
 use switchyard::{builtin, link};
-use switchyard_database::{Unsaved, save};
-use switchyard_diagram::svg::Dress;
+use switchyard_database::{SaveFailure, save};
+use switchyard_diagram::svg::ColourScheme;
 
 /// A table or a log of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,8 +75,8 @@ pub struct Order {
     pub what: String,
     /// The tag of a language.
     pub lang: String,
-    /// The key of a [`Dress`].
-    pub dress: String,
+    /// The key of a [`ColourScheme`].
+    pub colour_scheme: String,
     /// The figure's width.
     pub width: u32,
     /// Whether a caption stands below it.
@@ -119,7 +119,10 @@ impl Order {
         Ok(Request {
             kind: kind.ok_or_else(|| format!("there is no figure {:?}", self.what))?,
             lang: Lang::of_tag(&self.lang),
-            dress: Dress::ALL.into_iter().find(|dress| dress.key() == self.dress).unwrap_or_default(),
+            colour_scheme: ColourScheme::ALL
+                .into_iter()
+                .find(|colour_scheme| colour_scheme.key() == self.colour_scheme)
+                .unwrap_or_default(),
             width: self.width,
             caption: self.caption,
             link: self.link,
@@ -165,8 +168,8 @@ fn written(data: Data, session: &Session, at: Time, lang: Lang) -> io::Result<St
         Data::Database => {
             return match save(builtin::key_of(&scenario).unwrap_or("page"), &scenario, at) {
                 Ok(file) => Ok(STANDARD.encode(file)),
-                Err(Unsaved::Scenario(problem)) => Err(io::Error::other(problem.to_string())),
-                Err(Unsaved::TooLong) => Err(io::Error::other(lang.say(Text::DatabaseTooLong))),
+                Err(SaveFailure::Scenario(problem)) => Err(io::Error::other(problem.to_string())),
+                Err(SaveFailure::TooLong) => Err(io::Error::other(lang.translate(Text::DatabaseTooLong))),
             };
         }
     }
@@ -191,7 +194,7 @@ mod tests {
             run: link::encode(session.scenario(), session.inputs(), session.now(), None),
             what: what.to_owned(),
             lang: "en".to_owned(),
-            dress: "light".to_owned(),
+            colour_scheme: "light".to_owned(),
             width: 960,
             caption: true,
             link: None,

@@ -6,12 +6,12 @@ use super::sample::{self, Legend, Sample, chip, mean};
 use super::words::fitted;
 use super::{card, ring};
 use crate::frame::Frame;
-use crate::layout::card::{Chip, Face, Room};
+use crate::layout::card::{CardSpace, Chip, WorkerModel};
 use crate::layout::cuts;
 use crate::layout::geometry::Rect;
 use crate::layout::map::Plan as Map;
 use crate::layout::message::{self, hue_of, shape_of};
-use crate::layout::stage::{CARDS, CENTRAL, FEW, MANY, policies_said, side_by_side};
+use crate::layout::stage::{CARDS, CENTRAL, FEW, MANY, policies_label, side_by_side};
 use crate::layout::tracks::{GAP, Plan};
 use crate::numbers;
 use crate::text::{Lang, Text};
@@ -19,7 +19,7 @@ use crate::wording::container::status_text;
 use switchyard::scenario::Binding;
 use switchyard::trace::{MessageKind, Site};
 use switchyard::view::{Health, MessageView, View, WorkerView};
-use switchyard_diagram::svg::{Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 24.0;
 /// The width of the column of clients and gateway.
@@ -37,11 +37,11 @@ struct Cards {
     columns: usize,
     width: f64,
     height: f64,
-    room: Room,
+    room: CardSpace,
 }
 
 /// Draws the stage; tells how high it is.
-pub fn stage(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64, with_legend: bool) -> f64 {
+pub fn stage(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64, with_legend: bool) -> f64 {
     let view = &frame.view;
     let workers: Vec<&WorkerView> = view.workers.iter().filter(|worker| worker.health != Health::Removed).collect();
     let bare = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
@@ -49,7 +49,7 @@ pub fn stage(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64, with_legend: 
     let (plan, bottom) = lay_out(view, &workers, width, bare);
     if !bare {
         headings(pen, lang, &plan, width);
-        pen.path(&plan.rails(), Look::line(Ink::Link, 1.2));
+        pen.path(&plan.rails(), Style::line(Colour::Link, 1.2));
         sources(pen, frame, lang, &plan);
     }
     let hub = ring_area(&plan);
@@ -79,7 +79,7 @@ pub fn stage(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64, with_legend: 
     if !view.services.is_empty() {
         all.extend(containers(lang));
     }
-    bottom + 14.0 + sample::legend(pen, &all, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Ink::Stage)
+    bottom + 14.0 + sample::legend(pen, &all, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Stage)
 }
 
 /// The ring's box around its hub, which is inset by a seventh.
@@ -164,7 +164,7 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Pla
 }
 
 fn sizes(count: usize, width: f64, high: f64, view: &View, below: bool) -> Cards {
-    let mut room = if count < FEW { Room::LARGE } else { Room::SMALL };
+    let mut room = if count < FEW { CardSpace::LARGE } else { CardSpace::SMALL };
     if view.binding == Binding::Late {
         room.slots = 0;
     }
@@ -185,51 +185,51 @@ fn sizes(count: usize, width: f64, high: f64, view: &View, below: bool) -> Cards
     Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height, room }
 }
 
-fn headings(pen: &mut Pen, lang: Lang, plan: &Plan, width: f64) {
-    let kind = Type::new(12.0, Ink::Soft).bold().middle();
+fn headings(pen: &mut SvgBuilder, lang: Lang, plan: &Plan, width: f64) {
+    let kind = TextStyle::new(12.0, Colour::Soft).bold().middle();
     if plan.places.contains_key(&Site::Gateway) {
-        pen.text(MARGIN + SOURCES / 2.0, 28.0, kind, lang.say(Text::Arrivals));
+        pen.text(MARGIN + SOURCES / 2.0, 28.0, kind, lang.translate(Text::Arrivals));
     }
-    pen.text(plan.hub.middle().x, 28.0, kind, lang.say(Text::ControlPlane));
+    pen.text(plan.hub.middle().x, 28.0, kind, lang.translate(Text::ControlPlane));
     if plan.grid.height > 0.0 {
         let (x, y) = ((plan.grid.x + width - MARGIN) / 2.0, plan.grid.y - TOP + 28.0);
         match plan.grid.y > TOP {
-            true => pen.text(MARGIN, y, Type::new(12.0, Ink::Soft).bold(), lang.say(Text::Workers)),
-            false => pen.text(x, y, kind, lang.say(Text::Workers)),
+            true => pen.text(MARGIN, y, TextStyle::new(12.0, Colour::Soft).bold(), lang.translate(Text::Workers)),
+            false => pen.text(x, y, kind, lang.translate(Text::Workers)),
         }
     }
 }
 
 /// The clients, and the gateway with the policies in force.
-fn sources(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan) {
+fn sources(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &Plan) {
     let view = &frame.view;
     for class in view.classes.iter().take(8) {
         let Some(at) = plan.places.get(&Site::Client(class.id)) else { continue };
-        pen.rect([at.x, at.y, at.width, at.height], 0.0, Look::fill(Ink::Stage));
-        chip(pen, class.id.0, [at.x + 10.0, at.y + 10.0], 12.0, Look::fill);
+        pen.rect([at.x, at.y, at.width, at.height], 0.0, Style::fill(Colour::Stage));
+        chip(pen, class.id.0, [at.x + 10.0, at.y + 10.0], 12.0, Style::fill);
         pen.text(
             at.x + 24.0,
             at.y + 14.2,
-            Type::new(12.0, Ink::Soft),
+            TextStyle::new(12.0, Colour::Soft),
             &fitted(&frame.class_name(lang, class.id), 12.0, at.width - 24.0),
         );
     }
     let Some(at) = plan.places.get(&Site::Gateway) else { return };
     let x = at.middle().x;
-    pen.rect([at.x, at.y, at.width, at.height], 12.0, Look::fill(Ink::Panel).edge(Ink::Line, 1.0));
-    pen.text(x, at.y + 22.0, Type::new(13.5, Ink::Text).bold().middle(), lang.say(Text::Gateway));
-    let [balancer, queue] = policies_said(view, lang);
+    pen.rect([at.x, at.y, at.width, at.height], 12.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
+    pen.text(x, at.y + 22.0, TextStyle::new(13.5, Colour::Text).bold().middle(), lang.translate(Text::Gateway));
+    let [balancer, queue] = policies_label(view, lang);
     let rate = lang.fill(Text::RateDone, &[&numbers::rate(view.metrics.throughput)]);
     for (place, line) in [balancer, queue, &rate].into_iter().enumerate() {
         let y = at.y + 41.0 + place as f64 * 18.0;
-        pen.text(x, y, Type::new(12.0, Ink::Soft).middle(), &fitted(line, 12.0, at.width - 12.0));
+        pen.text(x, y, TextStyle::new(12.0, Colour::Soft).middle(), &fitted(line, 12.0, at.width - 12.0));
     }
     if cuts::unreachable(view).contains_key(&Site::Gateway) {
         card::cut(pen, [at.x + at.width - 16.0, at.y + 17.0]);
     }
 }
 
-fn cards(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan, workers: &[&WorkerView], legend: &mut Legend) {
+fn cards(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &Plan, workers: &[&WorkerView], legend: &mut Legend) {
     let unreachable = cuts::unreachable(&frame.view);
     let room = sizes(workers.len(), plan.grid.width, 0.0, &frame.view, false).room;
     let taskless = frame.view.classes.is_empty() && !frame.view.services.is_empty();
@@ -240,37 +240,37 @@ fn cards(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan, workers: &[&Work
             lang.fill(Text::CutFrom, &[&names.join(" ")])
         });
         if let Some(at) = plan.places.get(&site) {
-            card::card(pen, lang, &Face::of(worker, &frame.view, room, cut), worker, *at, taskless, legend);
+            card::card(pen, lang, &WorkerModel::of(worker, &frame.view, room, cut), worker, *at, taskless, legend);
         }
     }
 }
 
 /// Too many workers for cards: a tile each.
-fn map(pen: &mut Pen, plan: &Plan, workers: &[&WorkerView]) {
+fn map(pen: &mut SvgBuilder, plan: &Plan, workers: &[&WorkerView]) {
     use crate::layout::map::Heat;
     let grid = plan.grid;
     let regions = workers.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
     let map = Map::of(regions, grid.width - 16.0, grid.height - 16.0);
-    pen.rect([grid.x, grid.y, grid.width, grid.height], 8.0, Look::fill(Ink::Panel).edge(Ink::Line, 1.0));
+    pen.rect([grid.x, grid.y, grid.width, grid.height], 8.0, Style::fill(Colour::Panel).edge(Colour::Line, 1.0));
     for (tile, worker) in map.tiles.iter().zip(workers) {
-        let (ink, opacity) = match Heat::of(worker) {
-            Heat::Down => (Ink::Bad, 0.85),
-            Heat::Idle => (Ink::Soft, 0.18),
-            Heat::Busy => (Ink::Accent, 0.42),
-            Heat::Warm => (Ink::Class1, 0.75),
-            Heat::Hot => (Ink::Class1, 1.0),
+        let (colour, opacity) = match Heat::of(worker) {
+            Heat::Down => (Colour::Bad, 0.85),
+            Heat::Idle => (Colour::Soft, 0.18),
+            Heat::Busy => (Colour::Accent, 0.42),
+            Heat::Warm => (Colour::Class1, 0.75),
+            Heat::Hot => (Colour::Class1, 1.0),
         };
         let side = tile.side();
         let at = [grid.x + 8.0 + tile.x, grid.y + 8.0 + tile.y, side, side];
-        pen.rect(at, if side > 8.0 { 2.0 } else { 0.0 }, Look::fill(ink).thin(opacity));
+        pen.rect(at, if side > 8.0 { 2.0 } else { 0.0 }, Style::fill(colour).thin(opacity));
     }
     for (name, x, y) in &map.names {
-        pen.text(grid.x + 8.0 + x, grid.y + 8.0 + y, Type::new(11.0, Ink::Soft), name);
+        pen.text(grid.x + 8.0 + x, grid.y + 8.0 + y, TextStyle::new(11.0, Colour::Soft), name);
     }
 }
 
 /// The queue in the middle, where tasks are bound to nodes late.
-fn central(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan, legend: &mut Legend) {
+fn central(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, plan: &Plan, legend: &mut Legend) {
     let queue = &frame.view.central;
     let area = ring_area(plan);
     let (x, y) = match frame.view.control.is_empty() {
@@ -283,7 +283,7 @@ fn central(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan, legend: &mut L
         pen.rect(
             [x - 86.0, y - 12.0, 172.0, 28.0 + shown.len().div_ceil(10) as f64 * 17.0],
             0.0,
-            Look::fill(Ink::Stage),
+            Style::fill(Colour::Stage),
         );
     }
     for (place, task) in shown.iter().enumerate() {
@@ -293,15 +293,15 @@ fn central(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan, legend: &mut L
         card::task(pen, task, [left + column as f64 * 17.0, y + row as f64 * 17.0], lang, legend);
     }
     let said = match queue.length {
-        0 => lang.say(Text::NoneWaitsHere).to_owned(),
+        0 => lang.translate(Text::NoneWaitsHere).to_owned(),
         count => lang.fill(Text::CentralQueue, &[&count.to_string()]),
     };
     let y = y + shown.len().div_ceil(10) as f64 * 17.0 + 8.0;
-    pen.text(x, y, Type::new(11.5, Ink::Soft).middle(), &said);
+    pen.text(x, y, TextStyle::new(11.5, Colour::Soft).middle(), &said);
 }
 
 /// A message where it is now, and which way it goes.
-pub fn travel(pen: &mut Pen, view: &View, plan: &Plan, message: &MessageView) {
+pub fn travel(pen: &mut SvgBuilder, view: &View, plan: &Plan, message: &MessageView) {
     let Some(track) = plan.track(message.from, message.to) else { return };
     let share = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
     let at = track.at(share);
@@ -310,21 +310,21 @@ pub fn travel(pen: &mut Pen, view: &View, plan: &Plan, message: &MessageView) {
     let far = (dx * dx + dy * dy).sqrt();
     if far > 1e-6 && shape_of(message.what) != "heartbeat" {
         let angle = libm::atan2(dy, dx).to_degrees();
-        let ink = match hue_of(message, view) {
-            message::Hue::Term(term) => Ink::term(term),
-            message::Hue::Class(class) => Ink::class(class),
-            message::Hue::None => Ink::Soft,
+        let colour = match hue_of(message, view) {
+            message::Hue::Term(term) => Colour::term(term),
+            message::Hue::Class(class) => Colour::class(class),
+            message::Hue::None => Colour::Soft,
         };
-        ring::head(pen, [at.x + dx / far * 10.0, at.y + dy / far * 10.0], angle, 4.5, ink);
+        ring::head(pen, [at.x + dx / far * 10.0, at.y + dy / far * 10.0], angle, 4.5, colour);
     }
     let (hue, granted) = (hue_of(message, view), message.granted);
-    sample::message(pen, message.what, hue, message.lost, granted, [at.x, at.y], Ink::Stage);
+    sample::message(pen, message.what, hue, message.lost, granted, [at.x, at.y], Colour::Stage);
 }
 
 /// What the boxes on the cards mean.
 fn containers(lang: Lang) -> Legend {
     use switchyard::view::ContainerStatus::{BackingOff, Pulling, Ready, Started};
-    let mean = |status| (Sample::Crate(status), lang.say(status_text(status)).to_owned());
+    let mean = |status| (Sample::Crate(status), lang.translate(status_text(status)).to_owned());
     [Pulling, Started, Ready, BackingOff].into_iter().map(mean).collect()
 }
 

@@ -15,7 +15,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::{Milestone, Role};
 use switchyard::ids::Seq;
 use switchyard::trace::{DropReason, Event, EventKind, Trace};
-use switchyard_diagram::svg::{Dress, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Colour, ColourScheme, Style, SvgBuilder, TextStyle};
 
 const MARGIN: f64 = 20.0;
 const GAP: f64 = 18.0;
@@ -86,7 +86,7 @@ pub fn words(frame: &Frame, lang: Lang, event: Seq) -> String {
 }
 
 /// Draws the panels; tells how high all are. The player stands at its last panel afterwards.
-pub fn story(pen: &mut Pen, player: &mut Player, lang: Lang, width: f64, events: &[Seq]) -> f64 {
+pub fn story(pen: &mut SvgBuilder, player: &mut Player, lang: Lang, width: f64, events: &[Seq]) -> f64 {
     let columns = if width < 700.0 {
         1
     } else if width < 1_400.0 {
@@ -101,7 +101,7 @@ pub fn story(pen: &mut Pen, player: &mut Player, lang: Lang, width: f64, events:
         player.session().borrow_mut().visit(*event);
         let frame = player.frame();
         let said = wrapped(&words(&frame, lang, *event), 12.0, each - 100.0, 2);
-        let high = stage(&mut Pen::new(Dress::Light), &frame, lang, NATURAL, false) * scale;
+        let high = stage(&mut SvgBuilder::new(ColourScheme::Light), &frame, lang, NATURAL, false) * scale;
         panels.push((frame, said, high));
     }
     let mut top = MARGIN;
@@ -110,17 +110,17 @@ pub fn story(pen: &mut Pen, player: &mut Player, lang: Lang, width: f64, events:
         let high = panels.iter().map(|panel| panel.2).fold(0.0, f64::max);
         for (column, (frame, said, _)) in panels.iter().enumerate() {
             let x = MARGIN + column as f64 * (each + GAP);
-            pen.rect([x, top, each, high], 10.0, Look::fill(Ink::Stage).edge(Ink::Line, 1.0));
+            pen.rect([x, top, each, high], 10.0, Style::fill(Colour::Stage).edge(Colour::Line, 1.0));
             pen.moved(x, top, scale, |pen| {
                 stage(pen, frame, lang, NATURAL, false);
             });
             let number = (row * columns + column + 1).to_string();
             let y = top + high + 20.0;
-            pen.circle(x + 9.0, y - 4.0, 9.0, Look::fill(Ink::Text));
-            pen.text(x + 9.0, y, Type::new(11.0, Ink::Panel).bold().middle(), &number);
-            pen.text(x + 26.0, y, Type::new(12.0, Ink::Text).bold(), &stamp(frame.view.now));
+            pen.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
+            pen.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().middle(), &number);
+            pen.text(x + 26.0, y, TextStyle::new(12.0, Colour::Text).bold(), &stamp(frame.view.now));
             for (line, said) in said.iter().enumerate() {
-                pen.text(x + 96.0, y + line as f64 * 16.0, Type::new(12.0, Ink::Soft), said);
+                pen.text(x + 96.0, y + line as f64 * 16.0, TextStyle::new(12.0, Colour::Soft), said);
             }
         }
         top += high + WORDS;

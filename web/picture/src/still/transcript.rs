@@ -2,7 +2,7 @@
 
 use super::{Kind, Request, charts, protocols, story};
 use crate::frame::Frame;
-use crate::layout::card::{Face, Room};
+use crate::layout::card::{CardSpace, WorkerModel};
 use crate::layout::gantt::shown;
 use crate::numbers::stamp;
 use crate::player::Player;
@@ -44,7 +44,7 @@ pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events:
             }
         }
     }
-    let stop = lang.say(Text::FullStop);
+    let stop = lang.translate(Text::FullStop);
     let sentence = |words: &String| match words.ends_with(['.', '。', '?', '？', '!', '！']) {
         true => words.clone(),
         false => format!("{words}{stop}"),
@@ -58,7 +58,7 @@ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
     nodes
         .map(|node| {
             let words = Vocabulary::of(&frame.view, lang);
-            let state = if node.health == Health::Crashed { lang.say(Text::Crashed) } else { words.role(node) };
+            let state = if node.health == Health::Crashed { lang.translate(Text::Crashed) } else { words.role(node) };
             let rest = words.fill(Text::ReplicaLabel, &[&words.label(node.replica.current_term), state]);
             format!("{}{rest}", node.name)
         })
@@ -70,9 +70,9 @@ fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
     workers
         .take(MOST)
         .map(|worker| {
-            let face = Face::of(worker, &frame.view, Room::SMALL, None);
+            let face = WorkerModel::of(worker, &frame.view, CardSpace::SMALL, None);
             let counts = [worker.running.len(), worker.queue.length, usize::from(face.busy)].map(|n| n.to_string());
-            let state = lang.say(face.condition().1);
+            let state = lang.translate(face.condition().1);
             lang.fill(Text::WorkerLabel, &[&worker.name, state, &counts[0], &counts[1], &counts[2]])
         })
         .collect()

@@ -15,11 +15,11 @@ mod tests;
 use super::parts::GAP;
 use super::{Canvas, Picture};
 use model::Model;
-use switchyard_diagram::svg::Pen;
+use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::of };
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let (model, area) = (Model::new(canvas.frame, &session, canvas.lang), canvas.area);
     let row = if model.scaler.is_some() { 100.0 + cards::RETURN } else { 100.0 };

@@ -17,11 +17,11 @@ mod tests;
 use super::parts::{GAP, card};
 use super::{Canvas, Picture};
 use recent::Recent;
-use switchyard_diagram::svg::{Area, Pen};
+use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::knob };
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let (area, recent) = (canvas.area, Recent::of(canvas.frame));
     let map = map::Map::of(canvas.frame);
     let has_room = !canvas.is_low() && (map.is_none() || !canvas.is_narrow());
@@ -57,7 +57,7 @@ fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
 }
 
 /// The card with the latencies and, where there is room, what led to them.
-fn figures(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area) {
+fn figures(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
     let inner = card(pen, area);
     let (first, second) = match () {
         () if inner.height >= 300.0 => inner.split_top(inner.height * 0.44, 18.0),

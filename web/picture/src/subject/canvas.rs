@@ -4,7 +4,7 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, TaskId};
-use switchyard_diagram::svg::{Area, Element, Pen, number};
+use switchyard_diagram::svg::{Area, Element, SvgBuilder, number};
 
 /// The moment, the language and the room of a picture.
 pub struct Canvas<'a> {
@@ -32,8 +32,8 @@ impl<'a> Canvas<'a> {
         self.area.height < 340.0
     }
 
-    pub(super) fn say(&self, text: Text) -> &'static str {
-        self.lang.say(text)
+    pub(super) fn translate(&self, text: Text) -> &'static str {
+        self.lang.translate(text)
     }
 
     pub(super) fn fill(&self, text: Text, values: &[&str]) -> String {
@@ -43,7 +43,7 @@ impl<'a> Canvas<'a> {
 
 /// What a click on a part of a picture asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Touch {
+pub enum ClickAction {
     /// The inspector of a worker, where it can be crashed or slowed.
     Worker(NodeId),
     /// That of a control node.
@@ -56,7 +56,7 @@ pub enum Touch {
     Seek(Time),
 }
 
-impl Touch {
+impl ClickAction {
     /// Reads the attribute `data-touch`.
     pub fn parse(word: &str) -> Option<Self> {
         let (kind, number) = word.split_once('-')?;
@@ -71,20 +71,20 @@ impl Touch {
 }
 
 /// What `draw` draws, as a button with this label.
-pub(super) fn touchable(pen: &mut Pen, touch: Touch, label: &str, draw: impl FnOnce(&mut Pen)) {
+pub(super) fn touchable(pen: &mut SvgBuilder, touch: ClickAction, label: &str, draw: impl FnOnce(&mut SvgBuilder)) {
     let word = match touch {
-        Touch::Worker(id) => format!("worker-{}", id.0),
-        Touch::Replica(id) => format!("replica-{}", id.0),
-        Touch::Task(id) => format!("task-{}", id.0),
-        Touch::Container(id) => format!("container-{}", id.0),
-        Touch::Seek(at) => format!("seek-{}", at.0),
+        ClickAction::Worker(id) => format!("worker-{}", id.0),
+        ClickAction::Replica(id) => format!("replica-{}", id.0),
+        ClickAction::Task(id) => format!("task-{}", id.0),
+        ClickAction::Container(id) => format!("container-{}", id.0),
+        ClickAction::Seek(at) => format!("seek-{}", at.0),
     };
     pen.within(Element::new("g").with("data-touch", word).with("aria-label", label), draw);
 }
 
 /// What `draw` draws relative to a point, under a key that is unique in the picture. Tests find it by the key. The page lets it
 /// glide when the point changes, as long as it stays in the same group: so a part that moves with time is drawn without a key.
-pub(super) fn item(pen: &mut Pen, key: &str, (x, y): (f64, f64), draw: impl FnOnce(&mut Pen)) {
+pub(super) fn item(pen: &mut SvgBuilder, key: &str, (x, y): (f64, f64), draw: impl FnOnce(&mut SvgBuilder)) {
     let place = format!("translate({} {})", number(x), number(y));
     pen.within(Element::new("g").with("data-key", key).with("transform", place), draw);
 }

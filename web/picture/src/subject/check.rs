@@ -7,8 +7,8 @@ use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard::subject::Subject;
-use switchyard_diagram::svg::{Area, Element, Font, Ink, Pen};
+use switchyard::subject::PictureKind;
+use switchyard_diagram::svg::{Area, Colour, Element, Font, SvgBuilder};
 
 /// The room on a desk, on a tablet, beside the inspector, on phones and in embeds.
 pub const DESK: [f64; 2] = [1344.0, 560.0];
@@ -30,7 +30,7 @@ pub struct Drawn {
 
 impl Drawn {
     pub fn of(frame: &Frame, lang: Lang, size: [f64; 2]) -> Self {
-        let (mut pen, picture) = (Pen::painting(Ink::variable), picture(frame));
+        let (mut pen, picture) = (SvgBuilder::painting(Colour::variable), picture(frame));
         let mut drawn = Self { height: (picture.draw)(&mut pen, &Canvas::new(frame, lang, size)), ..Self::default() };
         pen.take().iter().for_each(|element| drawn.read(element, (0.0, 0.0), ""));
         drawn
@@ -101,9 +101,9 @@ pub fn moments(player: &mut Player, count: u64, mut look: impl FnMut(&Frame)) {
 }
 
 /// Every built-in scenario of a subject, and these others, can be read at every size and has its words and its knob.
-pub fn assert_is_sound(subject: Subject, others: &[&str]) {
+pub fn assert_is_sound(subject: PictureKind, others: &[&str]) {
     let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key);
-    let keys = keys.filter(|key| Subject::of(&builtin::scenario(key).unwrap()) == subject);
+    let keys = keys.filter(|key| PictureKind::of(&builtin::scenario(key).unwrap()) == subject);
     let mut faults = Vec::new();
     for key in keys.chain(others.iter().copied()) {
         let (mut player, mut found, mut turn) = (player(key), Vec::new(), 0);
@@ -146,13 +146,13 @@ fn word_faults(frame: &Frame) -> Vec<String> {
     faults
 }
 
-fn knob_faults(frame: &Frame, subject: Subject) -> Vec<String> {
+fn knob_faults(frame: &Frame, subject: PictureKind) -> Vec<String> {
     let session = frame.session();
-    assert_eq!(Subject::of(session.scenario()), subject, "{}", session.scenario().title);
+    assert_eq!(PictureKind::of(session.scenario()), subject, "{}", session.scenario().title);
     let Some(knob) = (picture(frame).knob)(session.scenario(), Lang::En) else { return vec!["no knob".to_owned()] };
     assert!((2..=9).contains(&knob.choices.len()) && knob.choices[knob.chosen].sets.is_empty(), "{knob:?}");
     let fault = |choice: &super::Choice| match choice.applied(session.scenario()) {
-        Ok(turned) => (Subject::of(&turned) != subject).then(|| format!("{} changes the subject", choice.label)),
+        Ok(turned) => (PictureKind::of(&turned) != subject).then(|| format!("{} changes the subject", choice.label)),
         Err(error) => Some(format!("{}: {error}", choice.label)),
     };
     knob.choices.iter().filter_map(fault).collect()

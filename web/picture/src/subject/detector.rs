@@ -20,7 +20,7 @@ use crate::text::{Lang, Text, policy_name};
 use switchyard::scenario::Scenario;
 use switchyard::standby::{Standby, StandbyPolicy};
 use switchyard::view::AvailabilityFigures;
-use switchyard_diagram::svg::{Area, Ink, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 use watch::{Method, Watch};
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob };
@@ -35,9 +35,9 @@ const TELLING: [(&str, &str, &[f64]); 5] = [
 ];
 
 /// A name, a value and its colour.
-type Figure = (Text, String, Ink);
+type Figure = (Text, String, Colour);
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if let Some(figures) = canvas.frame.view.metrics.availability() {
         redundancy(pen, canvas, figures);
     } else if let Some(watch) = Watch::of(canvas.frame) {
@@ -46,14 +46,14 @@ fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-fn detection(pen: &mut Pen, canvas: &Canvas, watch: &Watch) {
+fn detection(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
     let time = if counts.detected > 0 { seconds(counts.time_to_detect) } else { "–".to_owned() };
-    let ink = if counts.false_alarms > 0 { Ink::Bad } else { Ink::Text };
+    let colour = if counts.false_alarms > 0 { Colour::Bad } else { Colour::Text };
     let figures = [
-        (Text::TimeToDetect, time, Ink::Text),
-        (Text::FalseAlarms, counts.false_alarms.to_string(), ink),
-        (Text::DetectorMessages, short(counts.messages, 1), Ink::Text),
+        (Text::TimeToDetect, time, Colour::Text),
+        (Text::FalseAlarms, counts.false_alarms.to_string(), colour),
+        (Text::DetectorMessages, short(counts.messages, 1), Colour::Text),
     ];
     let has_heartbeats = watch.method == Method::Heartbeats;
     let chart = if has_heartbeats { curve::draw } else { lanes::opinions };
@@ -84,12 +84,16 @@ fn detection(pen: &mut Pen, canvas: &Canvas, watch: &Watch) {
     }
 }
 
-fn redundancy(pen: &mut Pen, canvas: &Canvas, counts: &AvailabilityFigures) {
+fn redundancy(pen: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigures) {
     let share = |share: f64| format!("{} %", decimal(share * 100.0, 3));
     let figures = [
-        (Text::DetectorAvailable, share(counts.measured), Ink::Text),
-        (Text::DetectorOutages, counts.outages.to_string(), if counts.outages > 0 { Ink::Bad } else { Ink::Text }),
-        (Text::AvailabilityFormula, share(counts.formula), Ink::Soft),
+        (Text::DetectorAvailable, share(counts.measured), Colour::Text),
+        (
+            Text::DetectorOutages,
+            counts.outages.to_string(),
+            if counts.outages > 0 { Colour::Bad } else { Colour::Text },
+        ),
+        (Text::AvailabilityFormula, share(counts.formula), Colour::Soft),
     ];
     let area = canvas.area;
     if area.width >= 1_000.0 && area.height >= 480.0 {
@@ -113,16 +117,17 @@ fn redundancy(pen: &mut Pen, canvas: &Canvas, counts: &AvailabilityFigures) {
 }
 
 /// The figures at the top of an area, as cards or in a line; returns the room below them.
-fn head(pen: &mut Pen, canvas: &Canvas, figures: &[Figure; 3], area: Area) -> Area {
+fn head(pen: &mut SvgBuilder, canvas: &Canvas, figures: &[Figure; 3], area: Area) -> Area {
     let has_cards = canvas.area.height >= 480.0 && !canvas.is_narrow();
     let (row, rest) = area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
     let mut x = row.x;
-    for (place, (name, value, ink)) in figures.iter().enumerate() {
-        let (name, big) = (canvas.say(*name), Type::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *ink).bold());
+    for (place, (name, value, colour)) in figures.iter().enumerate() {
+        let (name, big) =
+            (canvas.translate(*name), TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold());
         item(pen, &format!("figure-{place}"), (0.0, 0.0), |pen| {
             if has_cards {
                 let room = card(pen, row.cell(place, [3, 1], GAP));
-                return figure(pen, Area { y: room.y - 2.0, ..room }, *ink, [name, value, ""]);
+                return figure(pen, Area { y: room.y - 2.0, ..room }, *colour, [name, value, ""]);
             }
             let middle = x + width(small(), name) + 5.0;
             if middle + width(big, value) <= row.right() {
@@ -136,7 +141,7 @@ fn head(pen: &mut Pen, canvas: &Canvas, figures: &[Figure; 3], area: Area) -> Ar
 }
 
 /// The name of a part; returns the room below it.
-fn titled(pen: &mut Pen, area: Area, title: &str) -> Area {
+fn titled(pen: &mut SvgBuilder, area: Area, title: &str) -> Area {
     label(pen, (area.x, area.y + 12.0), heading(), area.width, title);
     area.split_top(20.0, 0.0).1
 }
@@ -151,16 +156,21 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         (f64::from(redundancy.needed), scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>());
     if scenario.nodes.len() == 1 && count >= needed + 2.0 && count < 900.0 && scenario.script.is_empty() {
         let choice = |spares| Choice::new(short(spares, 0), "nodes.0.count", short(needed + spares, 0));
-        return Some(Knob::numeric(lang.say(Text::DetectorSpares), count - needed, &[0.0, 1.0, 2.0, 3.0, 4.0], choice));
+        return Some(Knob::numeric(
+            lang.translate(Text::DetectorSpares),
+            count - needed,
+            &[0.0, 1.0, 2.0, 3.0, 4.0],
+            choice,
+        ));
     }
     if redundancy.zone_mttf.or(redundancy.region_mttf).is_some() && count > 1.0 {
         let usual: Vec<_> = (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
         let choice = |needed| Choice::new(short(needed, 0), "redundancy.needed", short(needed, 0));
-        return Some(Knob::numeric(lang.say(Text::DetectorNeeded), needed, &usual, choice));
+        return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &usual, choice));
     }
     let own = scenario.policies.standby.as_ref().map_or("", StandbyPolicy::key);
-    Some(Knob::among(lang.say(Text::StandbyFamily), own, &["cold", "warm", "hot", "active_active"], |key| {
+    Some(Knob::among(lang.translate(Text::StandbyFamily), own, &["cold", "warm", "hot", "active_active"], |key| {
         let name = StandbyPolicy::new(key).map(|policy| policy_name::<Standby>(lang, policy.entry()));
-        Choice::new(name.unwrap_or(lang.say(Text::KnobOwn)), "policies.standby", key)
+        Choice::new(name.unwrap_or(lang.translate(Text::KnobOwn)), "policies.standby", key)
     }))
 }

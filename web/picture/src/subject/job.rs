@@ -15,11 +15,11 @@ mod tests;
 use super::parts::GAP;
 use super::{Canvas, Picture};
 use model::{Model, Shape};
-use switchyard_diagram::svg::Pen;
+use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::knob };
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let (model, area) = (Model::of(canvas.frame, canvas.lang), canvas.area);
     let share = match model.shape {
         Shape::Graph(_) => 0.52,

@@ -9,14 +9,14 @@ use crate::frame::Frame;
 use crate::numbers::{length, short};
 use crate::text::{Lang, Text, name_of_key, unfinished_sentence};
 use crate::ticks;
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use std::fmt::Write as _;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::policy::Family;
 use switchyard::scenario::{Scenario, TaskSpec};
 use switchyard::trace::{Event, EventKind};
 use switchyard::view::{Outcome, Span};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type, number};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
 
 /// How many bars and how many events are looked back over.
 const SPANS_REACH: usize = 5_000;
@@ -76,10 +76,10 @@ impl Past {
 
 /// Draws bars. Those too thin for a label become one path for each look, so that thousands cost few elements.
 #[derive(Default)]
-pub struct Bars(Vec<(Look, String)>);
+pub struct Bars(Vec<(Style, String)>);
 
 impl Bars {
-    pub fn add(&mut self, pen: &mut Pen, area: Area, look: Look) {
+    pub fn add(&mut self, pen: &mut SvgBuilder, area: Area, look: Style) {
         if area.width >= 8.0 {
             return pen.rect(area.inset(0.6, 0.0), (area.height / 4.0).min(3.0), look);
         }
@@ -92,26 +92,26 @@ impl Bars {
         let _ = write!(self.0[place].1, "M{x} {y}h{wide}v{high}H{x}z");
     }
 
-    pub fn finish(self, pen: &mut Pen) {
+    pub fn finish(self, pen: &mut SvgBuilder) {
         self.0.iter().for_each(|(look, data)| pen.path(data, *look));
     }
 }
 
 /// The first of the texts that fits on a bar, in the largest size that its height allows.
-pub fn caption_bar(pen: &mut Pen, area: Area, ink: Ink, texts: &[&str]) {
-    inside(pen, area, Type::new((area.height - 3.0).clamp(11.0, 14.0), ink).bold(), texts);
+pub fn caption_bar(pen: &mut SvgBuilder, area: Area, colour: Colour, texts: &[&str]) {
+    inside(pen, area, TextStyle::new((area.height - 3.0).clamp(11.0, 14.0), colour).bold(), texts);
 }
 
 /// Times in the 20 pixels below `y`: now first, then those of `times` that have room.
-pub fn time_labels(pen: &mut Pen, scale: Scale, y: f64, now: Time, times: &[(Time, String)]) {
+pub fn time_labels(pen: &mut SvgBuilder, scale: Scale, y: f64, now: Time, times: &[(Time, String)]) {
     let mut taken: Vec<(f64, f64)> = Vec::new();
     let present = (now, time(now.since(Time::ZERO)));
     for (place, (at, text)) in [&present].into_iter().chain(times).enumerate() {
-        let kind = if place == 0 { Type::new(12.0, Ink::Accent).bold() } else { small() };
+        let kind = if place == 0 { TextStyle::new(12.0, Colour::Accent).bold() } else { small() };
         let (x, half) = (scale.x(*at), width(kind, text) / 2.0);
         let middle = x.min(scale.area.right() + 8.0 - half).max(scale.area.x - 8.0 + half);
         if taken.iter().all(|(other, reach)| (middle - other).abs() >= half + reach + 3.0) {
-            pen.line([x, y, x, y + 4.0], Look::line(Ink::Strong, 1.0));
+            pen.line([x, y, x, y + 4.0], Style::line(Colour::Strong, 1.0));
             pen.text(middle, y + 16.0, kind.middle(), text);
             taken.push((middle, half));
         }
@@ -144,8 +144,8 @@ pub fn seconds(value: f64) -> String {
 }
 
 /// A figure in one line of 18 pixels, where there is no room for [`super::parts::figure`].
-pub fn figure_line(pen: &mut Pen, area: Area, ink: Ink, [name, value]: [&str; 2]) {
-    let kind = Type::new(17.0, ink).bold();
+pub fn figure_line(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
+    let kind = TextStyle::new(17.0, colour).bold();
     label(pen, (area.x, area.y + 14.0), heading(), area.width - width(kind, value) - 8.0, name);
     pen.text(area.right(), area.y + 15.0, kind.end(), value);
 }
@@ -176,9 +176,9 @@ pub fn latest(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<Event> {
 }
 
 /// The result of a run. Work that is stuck takes the place of `more`.
-pub fn ending(frame: &Frame, lang: Lang, said: String, more: String) -> Story {
+pub fn ending(frame: &Frame, lang: Lang, said: String, more: String) -> StageCaption {
     let stuck = frame.session().world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
-    Story { said, more: stuck.map_or(more, |stuck| unfinished_sentence(lang, &stuck)) }
+    StageCaption { said, more: stuck.map_or(more, |stuck| unfinished_sentence(lang, &stuck)) }
 }
 
 /// A name, short enough for a sentence.
@@ -189,5 +189,5 @@ pub fn brief(name: &str) -> String {
 /// A knob for the policies of a family.
 pub fn policies<F: Family>(lang: Lang, label: Text, own: &str, usual: &[&str]) -> Knob {
     let name = |key: &str| name_of_key::<F>(lang, key);
-    Knob::among(lang.say(label), own, usual, |key| Choice::new(name(key), &format!("policies.{}", F::NAME), key))
+    Knob::among(lang.translate(label), own, usual, |key| Choice::new(name(key), &format!("policies.{}", F::NAME), key))
 }

@@ -24,7 +24,13 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         Input::LyingDisk { node, writes } => {
             let path = format!("script.{place}.lying_disk.writes");
             let label = lang.fill(Text::LogsKnobLies, &[node]);
-            Some(counts(&label, &path, f64::from(*writes), &[0.0, 4.0, 16.0, 64.0], lang.say(Text::LogsKnobHonest)))
+            Some(counts(
+                &label,
+                &path,
+                f64::from(*writes),
+                &[0.0, 4.0, 16.0, 64.0],
+                lang.translate(Text::LogsKnobHonest),
+            ))
         }
         Input::CorruptDisk { .. } => Some(reactions(scenario.disks.unwrap_or_default().checksums, lang)),
         _ => None,
@@ -32,7 +38,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     of_disk.or_else(|| rule(scenario, control, lang)).or_else(|| {
         let place = control.entry().params.iter().position(|param| param.key == "snapshot_entries")?;
         let (path, own) = (format!("control.{}.snapshot_entries", control.key()), control.values().integer(place));
-        let (label, never) = (lang.say(Text::LogsKnobSnapshot), lang.say(Text::LogsKnobNever));
+        let (label, never) = (lang.translate(Text::LogsKnobSnapshot), lang.translate(Text::LogsKnobNever));
         Some(counts(label, &path, own as f64, &[20.0, 60.0, 150.0, 600.0], never))
     })
 }
@@ -47,8 +53,8 @@ fn counts(label: &str, path: &str, own: f64, usual: &[f64], zero: &str) -> Knob 
 /// A knob for alternatives, each with its value and its name.
 fn named(label: Text, path: &str, own: &str, all: &[(&str, Text)], lang: Lang) -> Knob {
     let keys: Vec<_> = all.iter().map(|(key, _)| *key).collect();
-    let name = |key: &str| all.iter().find(|(known, _)| *known == key).map_or("", |(_, text)| lang.say(*text));
-    Knob::among(lang.say(label), own, &keys, |key| Choice::new(name(key), path, key))
+    let name = |key: &str| all.iter().find(|(known, _)| *known == key).map_or("", |(_, text)| lang.translate(*text));
+    Knob::among(lang.translate(label), own, &keys, |key| Choice::new(name(key), path, key))
 }
 
 fn reactions(own: Checksums, lang: Lang) -> Knob {

@@ -16,14 +16,14 @@ mod tests;
 use super::parts::GAP;
 use super::{Canvas, Picture};
 use model::{Model, Topic};
-use switchyard_diagram::svg::{Area, Pen};
+use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::of };
 
 /// The least height in which both the bins and the schedule can be read.
 const TALL: f64 = 440.0;
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let model = Model::new(canvas.frame, &session, canvas.lang);
     match () {
@@ -34,7 +34,7 @@ fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-fn draw_wide(pen: &mut Pen, model: &Model, area: Area) {
+fn draw_wide(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let has_both = area.height >= TALL && schedule::is_readable(model);
     let row = match has_both {
         true if model.is_planned() => {
@@ -55,7 +55,7 @@ fn draw_wide(pen: &mut Pen, model: &Model, area: Area) {
     bars::draw(pen, &bars::of(model), side);
 }
 
-fn draw_narrow(pen: &mut Pen, model: &Model, canvas: &Canvas) {
+fn draw_narrow(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     let (area, bars) = (canvas.area, bars::of(model));
     if canvas.is_low() && !model.is_shared() {
         return draw_main(pen, model, area, model.is_planned());
@@ -68,7 +68,7 @@ fn draw_narrow(pen: &mut Pen, model: &Model, canvas: &Canvas) {
 }
 
 /// The queue, beside the schedule or the bins.
-fn draw_main(pen: &mut Pen, model: &Model, area: Area, as_schedule: bool) {
+fn draw_main(pen: &mut SvgBuilder, model: &Model, area: Area, as_schedule: bool) {
     let as_schedule = as_schedule && schedule::is_readable(model);
     let share = if model.nodes.len() == 1 && !as_schedule { 0.4 } else { 0.17 };
     let (queue, rest) = area.split_left((share * area.width).max(if as_schedule { 66.0 } else { 76.0 }), GAP / 2.0);

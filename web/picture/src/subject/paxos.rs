@@ -19,11 +19,11 @@ use decree::Decree;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::{AnyParams, Common, Plan};
 use switchyard::scenario::{Input, Scenario};
-use switchyard_diagram::svg::Pen;
+use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob };
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let (decree, area) = (Decree::of(canvas.frame), canvas.area);
     if area.width >= 900.0 {
         let (stage, side) = area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
@@ -76,13 +76,13 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         Choice::new(label, "control.paxos.election_timeout_max", (least + wait).to_string())
     };
     let usual = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
-    Some(Knob::numeric(lang.say(Text::PaxosKnobWait), most.0.saturating_sub(least.0) as f64, &usual, choice))
+    Some(Knob::numeric(lang.translate(Text::PaxosKnobWait), most.0.saturating_sub(least.0) as f64, &usual, choice))
 }
 
 /// A knob that keeps a rule of a protocol, or breaks it by `mistake`.
 pub(super) fn rule_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
-    Knob::among(lang.say(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
-        let label = lang.say(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
+    Knob::among(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
+        let label = lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
         Choice::new(label, &format!("control.{protocol}.mistake"), key)
     })
 }

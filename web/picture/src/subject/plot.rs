@@ -3,7 +3,7 @@
 use super::parts::{heading, label, small, width};
 use crate::ticks;
 use switchyard::clock::Time;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 /// A chart over time.
 pub struct Plot<'a> {
@@ -21,7 +21,7 @@ pub struct Line<'a> {
     /// Its name in the legend, if it has one.
     pub name: &'a str,
     pub points: &'a [(Time, f64)],
-    pub look: Look,
+    pub look: Style,
     /// True for a quantity that keeps each value until the next.
     pub is_stepped: bool,
 }
@@ -46,11 +46,11 @@ impl Scale {
     }
 
     /// Ticks and their times, in the 20 pixels below the area.
-    pub fn time_axis(self, pen: &mut Pen) {
+    pub fn time_axis(self, pen: &mut SvgBuilder) {
         let (area, mut free_from) = (self.area, f64::MIN);
         for (at, text) in ticks::times(self.span.0, self.span.1, (area.width / 80.0).max(2.0) as u64) {
             let (x, half) = (self.x(at), width(small(), &text) / 2.0);
-            pen.line([x, area.bottom(), x, area.bottom() + 4.0], Look::line(Ink::Strong, 1.0));
+            pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
             let x = x.min(area.right() - half).max(area.x + half);
             if x - half >= free_from {
                 pen.text(x, area.bottom() + 17.0, small().middle(), &text);
@@ -62,7 +62,7 @@ impl Scale {
 
 impl Plot<'_> {
     /// Draws into an area of at least 80 pixels in height.
-    pub fn draw(&self, pen: &mut Pen, area: Area) -> Scale {
+    pub fn draw(&self, pen: &mut SvgBuilder, area: Area) -> Scale {
         let most = self.lines.iter().flat_map(|line| line.points).map(|(_, value)| *value).fold(0.0, f64::max);
         let top = self.top.unwrap_or_else(|| ticks::top(most)).max(f64::MIN_POSITIVE);
         let y = area.y + self.head(pen, area);
@@ -73,7 +73,7 @@ impl Plot<'_> {
         let scale = Scale { area: inner, span: self.span, top };
         for (value, text) in &values {
             let y = scale.y(*value);
-            pen.line([inner.x, y, inner.right(), y], Look::line(Ink::Line, 1.0));
+            pen.line([inner.x, y, inner.right(), y], Style::line(Colour::Line, 1.0));
             pen.text(inner.x - 6.0, y + 3.0, small().end(), text);
         }
         scale.time_axis(pen);
@@ -89,7 +89,7 @@ impl Plot<'_> {
     }
 
     /// Title and legend, in one row where both fit; returns their height.
-    fn head(&self, pen: &mut Pen, area: Area) -> f64 {
+    fn head(&self, pen: &mut SvgBuilder, area: Area) -> f64 {
         label(pen, (area.x, area.y + 12.0), heading(), area.width, self.title);
         let named = || self.lines.iter().filter(|line| !line.name.is_empty());
         let room = |line: &Line| width(small(), line.name) + 34.0;

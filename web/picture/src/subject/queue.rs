@@ -15,11 +15,11 @@ mod tests;
 use super::parts::GAP;
 use super::{Canvas, Picture};
 use model::Model;
-use switchyard_diagram::svg::Pen;
+use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::knob };
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::of(canvas.frame, canvas.lang);
     let gap = if canvas.is_low() || canvas.is_narrow() { 6.0 } else { GAP };
     let (above, below) = canvas.area.split_top(ready::height(canvas, &model), gap);

@@ -18,14 +18,14 @@ use super::parts::{GAP, heading, label, small, width};
 use super::{Canvas, Picture};
 use crate::text::Text;
 use model::{Model, per_second};
-use switchyard_diagram::svg::{Area, Pen, Type};
+use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: setting::knob };
 
 /// The least height of a pipeline.
 const ROW: f64 = 66.0;
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let (model, mut area) = (Model::of(canvas.frame, canvas.lang), canvas.area);
     if canvas.is_narrow() {
         let (line, rest) = area.split_top(24.0, if canvas.is_low() { 0.0 } else { 6.0 });
@@ -55,10 +55,10 @@ fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
 }
 
 /// The goodput in one line, where the pipeline has no room for it.
-fn goodput(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let Some(layer) = model.layers.first() else { return };
-    let (name, value) = (canvas.say(Text::RequestsGoodput), per_second(layer.answered));
-    let (big, y) = (Type::new(21.0, layer.goodput_ink()).bold(), area.y + 18.0);
+    let (name, value) = (canvas.translate(Text::RequestsGoodput), per_second(layer.answered));
+    let (big, y) = (TextStyle::new(21.0, layer.goodput_colour()).bold(), area.y + 18.0);
     let x = area.x + width(heading(), name) + 8.0;
     pen.text(area.x, y, heading(), name);
     item(pen, "goodput", (0.0, 0.0), |pen| pen.text(x, y, big, &value));

@@ -24,7 +24,7 @@ use crate::text::{Lang, Text};
 use owners::Owners;
 use std::rc::Rc;
 use switchyard::scenario::{Input, Scenario};
-use switchyard_diagram::svg::{Area, Pen};
+use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob };
 
@@ -34,7 +34,7 @@ fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
     if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
 }
 
-fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(pen, canvas) };
     let (area, recent) = (canvas.area, Recent::of(canvas.frame));
     let is_upright = area.width < 1.3 * area.height;
@@ -64,21 +64,30 @@ fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
 }
 
 /// What draws the content of a card.
-type Card = fn(&mut Pen, &Canvas, &Owners, Area);
+type Card = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
 
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(data) = &scenario.data else {
-        let factor =
-            balancer_param(scenario, lang.say(Text::RingKnobFactor), "load_factor", &[1.0, 1.25, 2.0, 4.0, 100.0]);
+        let factor = balancer_param(
+            scenario,
+            lang.translate(Text::RingKnobFactor),
+            "load_factor",
+            &[1.0, 1.25, 2.0, 4.0, 100.0],
+        );
         return factor.or_else(|| Some(balancers(scenario, lang, Text::RingKnobMethod, &keys::METHODS[..6])));
     };
     let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
     if nodes >= 3 && scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let choice = |count: f64| Choice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string());
-        return Some(Knob::numeric(lang.say(Text::RingKnobReplicas), data.replicas.into(), &[1.0, 2.0, 3.0], choice));
+        return Some(Knob::numeric(
+            lang.translate(Text::RingKnobReplicas),
+            data.replicas.into(),
+            &[1.0, 2.0, 3.0],
+            choice,
+        ));
     }
     let (all, own) = (owners::PARTITIONERS, owners::named(data.partitioner).0);
-    let name = |key: &str| all.iter().find(|it| it.1 == key).map_or("", |it| lang.say(it.2));
+    let name = |key: &str| all.iter().find(|it| it.1 == key).map_or("", |it| lang.translate(it.2));
     let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
-    Some(Knob::among(lang.say(Text::RingKnobPartitioner), own, &all.map(|it| it.1), choice))
+    Some(Knob::among(lang.translate(Text::RingKnobPartitioner), own, &all.map(|it| it.1), choice))
 }

@@ -20,9 +20,9 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjust
                 ScaleBasis::Schedule => fill(Text::BySchedule, &[&recommended]),
             };
             let held = match limit {
-                Some(ScaleLimit::Window) => lang.say(Text::HeldByWindow),
-                Some(ScaleLimit::Policy) => lang.say(Text::HeldByPolicy),
-                Some(ScaleLimit::Bounds) => lang.say(Text::HeldByBounds),
+                Some(ScaleLimit::Window) => lang.translate(Text::HeldByWindow),
+                Some(ScaleLimit::Policy) => lang.translate(Text::HeldByPolicy),
+                Some(ScaleLimit::Bounds) => lang.translate(Text::HeldByBounds),
                 None => "",
             };
             let replicas = format_replicas(lang, to.into());

@@ -56,7 +56,7 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
             fill(Text::EvGivenUp, &[&name(c), &restarts.to_string()])
         }
         EventKind::ContainerStopping { container: c, reason } => {
-            fill(Text::EvContainerStopping, &[&name(c), lang.say(stop_text(reason))])
+            fill(Text::EvContainerStopping, &[&name(c), lang.translate(stop_text(reason))])
         }
         EventKind::ContainerRemoved { container: c } => fill(Text::EvContainerRemoved, &[&name(c)]),
         EventKind::ContainerDisplaced { container: c, node: n, reason, .. } => {
@@ -65,7 +65,7 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
                 Displaced::NodeRemoved => Text::RequeueRemoved,
                 Displaced::NodeRestarted => Text::RequeueRestarted,
             };
-            fill(Text::EvContainerDisplaced, &[&name(c), &node(n), lang.say(reason)])
+            fill(Text::EvContainerDisplaced, &[&name(c), &node(n), lang.translate(reason)])
         }
         EventKind::ContainerOrderRefused { container: c, node: n, term, current, .. } => {
             super::order_refused(frame, lang, n, MessageKind::Order, &name(c), [term, current])
@@ -90,8 +90,8 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
         }
         EventKind::NodeDrained { node: n } => fill(Text::EvDrained, &[&node(n)]),
         EventKind::NodeUncordoned { node: n } => fill(Text::EvUncordoned, &[&node(n)]),
-        EventKind::ServicesSwitched { up: true } => lang.say(Text::EvServicesUp).to_owned(),
-        EventKind::ServicesSwitched { up: false } => lang.say(Text::EvServicesDown).to_owned(),
+        EventKind::ServicesSwitched { up: true } => lang.translate(Text::EvServicesUp).to_owned(),
+        EventKind::ServicesSwitched { up: false } => lang.translate(Text::EvServicesDown).to_owned(),
         _ => return None,
     })
 }

@@ -3,7 +3,7 @@
 //! What is rare goes first, since a scenario that has it is most likely about it: a violated safety property, stuck work,
 //! stale reads, remedies, containers, elections. What became of the tasks is always said.
 
-use super::Story;
+use super::StageCaption;
 use super::standing::{leadership, violation};
 use super::{excuses, filled, incident};
 use crate::frame::{Frame, Side};
@@ -17,7 +17,7 @@ use switchyard::view::View;
 const FINDINGS_MAX: usize = 2;
 
 /// What stands below the stage at the end.
-pub fn ending(frame: &Frame, lang: Lang) -> Story {
+pub fn ending(frame: &Frame, lang: Lang) -> StageCaption {
     // Other stages share the session and have views of their own, so its progress is not theirs.
     let unfinished = (frame.side == Side::Here).then(|| frame.session().world().progress().unfinished).flatten();
     let (stuck, under_way) =
@@ -29,7 +29,7 @@ pub fn ending(frame: &Frame, lang: Lang) -> Story {
     }
     if let Some(stuck) = stuck {
         all.push(unfinished_sentence(lang, &stuck));
-        all.extend(stuck.broken.then(|| lang.say(Text::NoProgress).to_owned()));
+        all.extend(stuck.broken.then(|| lang.translate(Text::NoProgress).to_owned()));
     }
     let room = FINDINGS_MAX.saturating_sub(all.len());
     all.extend(findings(frame, lang).into_iter().take(room));
@@ -37,10 +37,10 @@ pub fn ending(frame: &Frame, lang: Lang) -> Story {
     all.extend(tasks(&frame.view, cancelled, lang));
     all.extend(under_way.map(|unfinished| unfinished_sentence(lang, &unfinished)));
     match all.split_first() {
-        Some((said, more)) => Story { said: said.clone(), more: joined(lang, more) },
+        Some((said, more)) => StageCaption { said: said.clone(), more: joined(lang, more) },
         None => {
             let said = lang.fill(Text::EndEmpty, &[&length(frame.view.now.since(Time::ZERO))]);
-            Story { said, more: String::new() }
+            StageCaption { said, more: String::new() }
         }
     }
 }

@@ -34,7 +34,7 @@ pub fn filter_text(filter: Filter) -> Text {
 pub fn reason_text(lang: Lang, reason: &Reason) -> String {
     let amount = |thousandths: i64| short(thousandths as f64 / 1_000.0, 3);
     match reason {
-        Reason::Unschedulable => lang.say(Text::ReasonUnschedulable).to_owned(),
+        Reason::Unschedulable => lang.translate(Text::ReasonUnschedulable).to_owned(),
         Reason::OtherNode { wanted } => lang.fill(Text::ReasonOtherNode, &[wanted]),
         Reason::Untolerated { key, value, effect } => {
             let taint = if value.is_empty() { key.clone() } else { format!("{key}={value}") };
@@ -44,7 +44,7 @@ pub fn reason_text(lang: Lang, reason: &Reason) -> String {
         Reason::OtherLabel { key, wanted, found: Some(found) } => {
             lang.fill(Text::ReasonOtherLabel, &[key, found, wanted])
         }
-        Reason::NoTermMet => lang.say(Text::ReasonNoTerm).to_owned(),
+        Reason::NoTermMet => lang.translate(Text::ReasonNoTerm).to_owned(),
         Reason::TooManyPods { pods, max } => lang.fill(Text::ReasonPods, &[&pods.to_string(), &max.to_string()]),
         Reason::Insufficient { resource, asked, free, allocatable } => {
             lang.fill(Text::ReasonRoom, &[resource, &amount(*asked), &amount(*free), &amount(*allocatable)])

@@ -13,7 +13,7 @@ use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
 
 /// What happened at a site.
 pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> String {
-    let (here, why) = (site(frame, lang, at), |reason| lang.say(failure_texts(reason)[1]));
+    let (here, why) = (site(frame, lang, at), |reason| lang.translate(failure_texts(reason)[1]));
     let alarm_name = |place: u16| {
         frame.session().scenario().alarms.get(usize::from(place)).map(|alarm| alarm.name.clone()).unwrap_or_default()
     };
@@ -31,7 +31,7 @@ pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> Stri
         Incident::TaskDropped { task, reason, queue, .. } => {
             fill(Text::EvTaskDropped, &[&frame.task_name(task), &queue, &why(reason)])
         }
-        Incident::CircuitChanged { state, .. } => fill(Text::EvCircuit, &[&here, &lang.say(circuit_text(state))]),
+        Incident::CircuitChanged { state, .. } => fill(Text::EvCircuit, &[&here, &lang.translate(circuit_text(state))]),
         Incident::NodeSuspected { node } => fill(Text::EvSuspected, &[&here, &frame.node_name(node)]),
         Incident::SuspicionRefuted { incarnation } => fill(Text::EvRefuted, &[&here, &incarnation]),
         Incident::FailurePredicted { after, .. } => fill(Text::EvPredicted, &[&here, &length(after)]),
@@ -46,7 +46,7 @@ pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> Stri
         }
         Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
         Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&length(span)]),
-        Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.say(part_text(part))]),
+        Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.translate(part_text(part))]),
         Incident::Batch(what) => job::sentence(frame, lang, &here, what),
         Incident::Elastic(what) => adjustment::sentence(frame, lang, &here, what),
     }
@@ -139,12 +139,12 @@ fn part_text(part: Part) -> Text {
 pub fn clients_story(frame: &Frame, lang: Lang) -> Option<String> {
     let Some(figures) = frame.view.metrics.clients() else {
         let up = frame.view.metrics.availability()?.up;
-        return Some(lang.say(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());
+        return Some(lang.translate(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());
     };
     if figures.abandoned.is_empty() {
         answers(frame, lang)
     } else {
-        Some(lang.say(Text::ClientsStoryWasted).to_owned())
+        Some(lang.translate(Text::ClientsStoryWasted).to_owned())
     }
 }
 

@@ -21,9 +21,9 @@ pub fn name_of(lang: Lang, input: &Input) -> String {
         Input::SetAdmit(stack) => names(lang, &stack.0),
         Input::SetHeal(stack) => names(lang, &stack.0),
         Input::SetClient(client) => {
-            vec![lang.say(if client.propagate { Text::Propagate } else { Text::NotPropagated }).to_owned()]
+            vec![lang.translate(if client.propagate { Text::Propagate } else { Text::NotPropagated }).to_owned()]
         }
         _ => Vec::new(),
     };
-    if names.is_empty() { lang.say(Text::NoPolicy).to_owned() } else { lang.list(&names) }
+    if names.is_empty() { lang.translate(Text::NoPolicy).to_owned() } else { lang.list(&names) }
 }

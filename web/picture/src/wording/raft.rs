@@ -22,10 +22,10 @@ pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
         Why::CannotCampaign { .. } => fill(Text::WhyCannotCampaign, &[]),
         Why::Voted { candidate, term, granted, rule, own_term, voted_for, candidate_last, own_last, .. } => {
             let reason = match rule {
-                VoteRule::FirstCome => lang.say(Text::VoteFirstCome).to_owned(),
-                VoteRule::SameCandidate => lang.say(Text::VoteSame).to_owned(),
-                VoteRule::CouldWin => lang.say(Text::VoteCouldWin).to_owned(),
-                VoteRule::LeaderAlive => lang.say(Text::VoteAlive).to_owned(),
+                VoteRule::FirstCome => lang.translate(Text::VoteFirstCome).to_owned(),
+                VoteRule::SameCandidate => lang.translate(Text::VoteSame).to_owned(),
+                VoteRule::CouldWin => lang.translate(Text::VoteCouldWin).to_owned(),
+                VoteRule::LeaderAlive => lang.translate(Text::VoteAlive).to_owned(),
                 VoteRule::StaleTerm => lang.fill(Text::VoteStale, &[&own_term.to_string()]),
                 VoteRule::AlreadyVoted => lang.fill(Text::VoteTaken, &[&voted_for.map_or_else(String::new, name)]),
                 VoteRule::LogBehind => {
@@ -76,7 +76,7 @@ fn lesser(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
                 ReadRule::Lease => Text::ReadLease,
                 ReadRule::Local => Text::ReadLocal,
             };
-            fill(Text::WhyRead, &[&index, &lang.say(rule)])
+            fill(Text::WhyRead, &[&index, &lang.translate(rule)])
         }
         Why::ReadWaits { term, .. } => fill(Text::WhyReadWaits, &[&term]),
         Why::Transfer { to, step } => {
@@ -87,7 +87,7 @@ fn lesser(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
                 TransferStep::TimedOut => Text::TransferTimedOut,
                 TransferStep::Refused => Text::TransferRefused,
             };
-            fill(Text::WhyTransfer, &[&name(to), &lang.say(step)])
+            fill(Text::WhyTransfer, &[&name(to), &lang.translate(step)])
         }
         Why::MembershipTaken { index, membership } => fill(Text::WhyMembers, &[&index, &members(frame, &membership)]),
         Why::MembershipReverted { index, membership } => {
@@ -96,7 +96,7 @@ fn lesser(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
         Why::MembershipCommitted { index, membership } => {
             fill(Text::WhyMembersSettled, &[&index, &members(frame, &membership)])
         }
-        Why::RequestRefused { reason } => fill(Text::WhyRequestRefused, &[&lang.say(refusal_text(reason))]),
+        Why::RequestRefused { reason } => fill(Text::WhyRequestRefused, &[&lang.translate(refusal_text(reason))]),
         Why::QuorumChecked { heard, voters, .. } => fill(Text::WhyQuorumChecked, &[&heard, &voters]),
         Why::LeaseEnded { .. } => fill(Text::WhyLeaseEnded, &[]),
         _ => fill(Text::WhyIgnored, &[]),

@@ -21,7 +21,9 @@ pub(super) fn able_leader(frame: &Frame) -> Option<&ControlView> {
 pub fn leadership(frame: &Frame, lang: Lang) -> String {
     let words = Vocabulary::of(&frame.view, lang);
     let Some(leader) = frame.leader() else {
-        return lang.say(if can_elect(&frame.view) { Text::StandVacant } else { Text::StandNoMajority }).to_owned();
+        return lang
+            .translate(if can_elect(&frame.view) { Text::StandVacant } else { Text::StandNoMajority })
+            .to_owned();
     };
     let believes = |node: &&ControlView| node.id != leader.id && node.replica.role == Role::Leader && is_awake(node);
     let deposed = frame.view.control.iter().find(believes).map(|node| node.name.as_str());
@@ -43,7 +45,7 @@ pub fn after_crash(frame: &Frame, lang: Lang) -> String {
         None if frame.leader().is_none() && can_elect(&frame.view) => Text::StoryCrashedLeader,
         None => return leadership(frame, lang),
     };
-    lang.say(text).to_owned()
+    lang.translate(text).to_owned()
 }
 
 /// How the workers are, where there are several.
@@ -61,6 +63,6 @@ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
 /// The safety property that was violated, if one was, and by what.
 pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
     let violation = frame.view.broken.as_ref()?;
-    let property = Vocabulary::of(&frame.view, lang).say(promise_text(violation.invariant));
+    let property = Vocabulary::of(&frame.view, lang).translate(promise_text(violation.invariant));
     Some(lang.fill(Text::StandViolated, &[&property, &breach(frame, lang, violation)]))
 }

@@ -2,7 +2,7 @@
 //!
 //! An event is told only while the state still agrees with it; after that, [`standing`] speaks.
 
-pub use super::Story;
+pub use super::StageCaption;
 use super::ending::ending;
 use super::standing::{self, able_leader, after_crash, leadership};
 use super::{counts, excuses, headline, narrate, news_lasts};
@@ -24,7 +24,7 @@ const REACH: usize = 20_000;
 const RESULT_SECONDS: u64 = 4;
 
 /// What stands below the stage at this moment.
-pub fn told(frame: &Frame, lang: Lang) -> Story {
+pub fn told(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return ending(frame, lang);
     }
@@ -33,30 +33,30 @@ pub fn told(frame: &Frame, lang: Lang) -> Story {
 }
 
 /// A violated safety property goes before everything while it is news, and is repeated below whatever comes after it.
-fn with_violation(frame: &Frame, lang: Lang, story: Story) -> Story {
+fn with_violation(frame: &Frame, lang: Lang, story: StageCaption) -> StageCaption {
     let violation = standing::violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
     match at.is_some_and(|at| frame.view.now.since(at) <= news_lasts(frame)) {
-        true => Story { said: violation, more: excuses(frame, lang).into_iter().next().unwrap_or_default() },
-        false => Story { more: violation, ..story },
+        true => StageCaption { said: violation, more: excuses(frame, lang).into_iter().next().unwrap_or_default() },
+        false => StageCaption { more: violation, ..story },
     }
 }
 
-fn of_workers(frame: &Frame, lang: Lang) -> Story {
+fn of_workers(frame: &Frame, lang: Lang) -> StageCaption {
     let (news, view) = (narrate(frame, lang), &frame.view);
     let has_tasks_only = view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
     match standing::workers(view, lang) {
-        _ if news.news => Story { said: news.text, more: counts(frame, lang) },
-        Some(said) if has_tasks_only && !frame.behind => Story { said, more: counts(frame, lang) },
-        _ => Story { said: news.text, more: String::new() },
+        _ if news.news => StageCaption { said: news.text, more: counts(frame, lang) },
+        Some(said) if has_tasks_only && !frame.behind => StageCaption { said, more: counts(frame, lang) },
+        _ => StageCaption { said: news.text, more: String::new() },
     }
 }
 
 /// Faults, reads and refusals are told when they happen, unless an election is under way; then the story
 /// of who leads stands again.
-fn of_control(frame: &Frame, lang: Lang) -> Story {
+fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
-        return Story { said: narrate(frame, lang).text, more: String::new() };
+        return StageCaption { said: narrate(frame, lang).text, more: String::new() };
     }
     let (trace, lasts) = (frame.trace(), news_lasts(frame));
     let past = trace.until(frame.view.next).rev().take(REACH);
@@ -71,7 +71,7 @@ fn of_control(frame: &Frame, lang: Lang) -> Story {
                 (EventKind::NetworkCut { .. }, ways @ 2..) => lang.fill(Text::StandCut, &[&ways.to_string()]),
                 _ => headline(frame, lang, event),
             };
-            Story { said, more }
+            StageCaption { said, more }
         }
         _ => story(frame, lang).unwrap_or_else(|| as_it_stands(frame, lang)),
     }
@@ -97,8 +97,8 @@ fn is_of_worker(event: &Event) -> bool {
     node_of(event).is_some() && !matches!(event.kind, EventKind::OrderRefused { .. })
 }
 
-fn as_it_stands(frame: &Frame, lang: Lang) -> Story {
-    Story { said: leadership(frame, lang), more: counts(frame, lang) }
+fn as_it_stands(frame: &Frame, lang: Lang) -> StageCaption {
+    StageCaption { said: leadership(frame, lang), more: counts(frame, lang) }
 }
 
 /// True while time passes and the leadership has only just changed: a caption that waits to be read would skip the result.
@@ -110,7 +110,7 @@ fn is_election_fresh(frame: &Frame) -> bool {
 }
 
 /// The last thing that happened to the leadership, where control nodes vote.
-pub fn story(frame: &Frame, lang: Lang) -> Option<Story> {
+pub fn story(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     if frame.view.control.len() < 2 {
         return None;
     }
@@ -121,12 +121,12 @@ pub fn story(frame: &Frame, lang: Lang) -> Option<Story> {
     let story = match event.kind {
         _ if !still_holds(frame, node, event) => match refusal(since(), node.id) {
             Some(refusal) if is_awake(node) && has_lost(frame, node, event) => {
-                Story { said: lang.fill(Text::StoryLost, &[&node.name]), more: headline(frame, lang, refusal) }
+                StageCaption { said: lang.fill(Text::StoryLost, &[&node.name]), more: headline(frame, lang, refusal) }
             }
             _ => as_it_stands(frame, lang),
         },
         EventKind::ReplicaCrashed { .. } => {
-            Story { said: lang.fill(Text::StoryCrashed, &[&node.name]), more: after_crash(frame, lang) }
+            StageCaption { said: lang.fill(Text::StoryCrashed, &[&node.name]), more: after_crash(frame, lang) }
         }
         EventKind::Consensus { ref note } => match **note {
             Why::BecameLeader { granted, voters, .. } => elected(frame, lang, event, [granted, voters]),
@@ -135,7 +135,7 @@ pub fn story(frame: &Frame, lang: Lang) -> Option<Story> {
         _ => {
             let last = since().take_while(|_| frame.leader().is_none()).find(|later| later.kind.milestone().is_some());
             let more = last.map_or_else(|| counts(frame, lang), |last| headline(frame, lang, last));
-            Story { said: headline(frame, lang, event), more }
+            StageCaption { said: headline(frame, lang, event), more }
         }
     };
     Some(story)
@@ -165,18 +165,18 @@ fn is_recent(frame: &Frame, event: &Event) -> bool {
 }
 
 /// A node has become the leader with so many votes of so many.
-fn elected(frame: &Frame, lang: Lang, event: &Event, [granted, voters]: [u8; 2]) -> Story {
+fn elected(frame: &Frame, lang: Lang, event: &Event, [granted, voters]: [u8; 2]) -> StageCaption {
     let (name, voters_for) = (super::site(frame, lang, event.site), voters_for(frame, lang, event));
     let said = match voters_for.is_empty() {
         true => lang.fill(Text::StoryLeadsAlone, &[&name]),
         false => lang.fill(Text::StoryLeads, &[&name, &voters_for]),
     };
     let majority = lang.fill(Text::StoryMajority, &[&granted.to_string(), &voters.to_string()]);
-    Story { said, more: majority + &counts(frame, lang) }
+    StageCaption { said, more: majority + &counts(frame, lang) }
 }
 
 /// A node asks for votes: why, and how far it is.
-fn stands(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> Story {
+fn stands(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> StageCaption {
     let trace = frame.trace();
     let past = || trace.until(frame.view.next).rev().take(REACH);
     let is_heir = matches!(&event.kind, EventKind::Consensus { note }
@@ -196,7 +196,7 @@ fn stands(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> Story
         None if yes.is_empty() => lang.fill(Text::StoryAsks, &[&needed]),
         None => lang.fill(Text::StoryYes, &[&yes, &needed]),
     };
-    Story { said, more }
+    StageCaption { said, more }
 }
 
 /// Who voted for the node that this event made the leader, as people list them.

@@ -49,13 +49,13 @@ impl Vocabulary {
     }
 
     /// As [`Lang::say`].
-    pub fn say(self, text: Text) -> String {
+    pub fn translate(self, text: Text) -> String {
         self.fill(text, &[])
     }
 
     /// As [`Lang::fill`]. The values are left as they are.
     pub fn fill(self, text: Text, values: &[&str]) -> String {
-        filled(&self.reword(self.lang.say(text)), values)
+        filled(&self.reword(self.lang.translate(text)), values)
     }
 
     /// A text of the page with the protocol's word for a period.
@@ -66,9 +66,11 @@ impl Vocabulary {
     /// What a node is, or which phase it is in.
     pub fn role(self, node: &ControlView) -> &'static str {
         match &node.details {
-            _ if node.stale => self.lang.say(Text::StaleLeader),
+            _ if node.stale => self.lang.translate(Text::StaleLeader),
             Some(details) => phrase(self.lang, details.part),
-            None => self.lang.say(role_text(node.replica.role, node.replica.membership.learners.contains(node.id))),
+            None => {
+                self.lang.translate(role_text(node.replica.role, node.replica.membership.learners.contains(node.id)))
+            }
         }
     }
 }
@@ -83,7 +85,7 @@ fn renamed(template: &str, period: &str) -> String {
 pub fn datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
     match datum {
         Datum::Text(text) => text.clone(),
-        Datum::Replicas(set) if set.is_empty() => lang.say(Text::NobodyYet).to_owned(),
+        Datum::Replicas(set) if set.is_empty() => lang.translate(Text::NobodyYet).to_owned(),
         Datum::Replicas(set) => lang.list(&set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>()),
     }
 }

@@ -3,7 +3,7 @@
 //! Unlike other jobs these leave something in the worker: the cluster that was read. The page asks one question at a time.
 
 use serde::{Deserialize, Serialize};
-use switchyard::cluster::{Change, Fits, Names, Overview, Refusal, Repack, WhatIf, Why};
+use switchyard::cluster::{Change, Explanation, Fits, Names, Overview, Refusal, Repack, WhatIf};
 
 /// What is asked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,7 +36,7 @@ pub enum Answer {
     /// The cluster was read.
     Read(Overview),
     /// Why a pod is pending.
-    Why(Box<Why>),
+    Why(Box<Explanation>),
     /// What follows from a change.
     WhatIf(WhatIf),
     /// How many more fit.

@@ -3,7 +3,7 @@
 //! The page has the core's reader of scenarios anyway, but that one is for texts of up to 10 MB. So listed tasks, of which a log
 //! has millions, travel beside the scenario.
 
-use crate::library::{Opened, Refusal};
+use crate::library::{OpenError, Opened};
 use serde::{Deserialize, Serialize};
 use switchyard::import::Imported;
 use switchyard::scenario::{Scenario, TaskSpec, from_text};
@@ -32,7 +32,7 @@ pub fn encode(opened: Opened) -> String {
 /// # Errors
 /// Its refusal, or what is wrong with the answer.
 pub fn decode(answer: &str) -> Opened {
-    let parts: Result<Parts, Refusal> = serde_json::from_str(answer).map_err(|error| error.to_string())?;
+    let parts: Result<Parts, OpenError> = serde_json::from_str(answer).map_err(|error| error.to_string())?;
     let Parts { scenario, tasks, ignored } = parts?;
     let mut scenario: Scenario = from_text(&scenario)?;
     scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);

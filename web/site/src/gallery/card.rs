@@ -44,7 +44,7 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
         let keys = own.chain(SAMPLES.into_iter().skip(1).filter(|_| group == GROUPS[0]));
         let card = |key| Ok(Card { related: related.of_scenario(key)?, ..Card::of_scenario(key, lang)? });
         let cards = keys.map(card).collect::<Result<_>>()?;
-        topics.push(Topic { id: anchor(Lang::En.say(group)), title: lang.say(group).to_owned(), cards });
+        topics.push(Topic { id: anchor(Lang::En.translate(group)), title: lang.translate(group).to_owned(), cards });
     }
     for group in Group::ALL {
         let card = |builtin| Card { related: related.of_experiments(group), ..Card::of_experiment(builtin, lang) };

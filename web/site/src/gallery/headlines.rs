@@ -15,7 +15,7 @@ pub fn all(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
         let headline = scenario_headline(lang, key).with_context(|| format!("{key} has no headline"))?;
         let view = World::new(&scenario).map_err(Error::msg)?.view();
         let has_ring = view.control.len() > 1 && Picture::of(&scenario).is_none() && of_protocols(&scenario).is_empty();
-        Ok((key, [headline].into_iter().chain(has_ring.then(|| lang.say(Text::LeadCrash))).collect()))
+        Ok((key, [headline].into_iter().chain(has_ring.then(|| lang.translate(Text::LeadCrash))).collect()))
     };
     TITLES.iter().map(|(key, _)| of(key)).collect()
 }

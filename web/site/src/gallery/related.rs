@@ -12,7 +12,7 @@ use std::cmp::Reverse;
 use switchyard::builtin;
 use switchyard::lab::Group;
 use switchyard::scenario::Scenario;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard_picture::text::Lang;
 use switchyard_places::Place;
 
@@ -67,14 +67,14 @@ impl Related {
     /// The policy that a scenario is about: of the families of its subject, the one whose page shows this scenario, or else the
     /// first that it chooses. A default counts only where the picture is about that very decision.
     fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
-        let (families, default): (&[&str], _) = match Subject::of(scenario) {
-            Subject::Queue => (&["predict", "queue"], "queue"),
-            Subject::Balance => (&["heal", "balance"], "balance"),
-            Subject::Ring if scenario.data.is_none() => (&["balance"], ""),
-            Subject::Packing => (&["place", "queue"], ""),
-            Subject::Requests => (&["guard", "admit", "retry"], ""),
-            Subject::Detector => (&["standby", "heal", "detect"], ""),
-            Subject::Job | Subject::Autoscale | Subject::Ring => (&[], ""),
+        let (families, default): (&[&str], _) = match PictureKind::of(scenario) {
+            PictureKind::Queue => (&["predict", "queue"], "queue"),
+            PictureKind::Balance => (&["heal", "balance"], "balance"),
+            PictureKind::Ring if scenario.data.is_none() => (&["balance"], ""),
+            PictureKind::Packing => (&["place", "queue"], ""),
+            PictureKind::Requests => (&["guard", "admit", "retry"], ""),
+            PictureKind::Detector => (&["standby", "heal", "detect"], ""),
+            PictureKind::Job | PictureKind::Autoscale | PictureKind::Ring => (&[], ""),
             _ => (&["consensus", "heal", "place", "detect"], ""),
         };
         let own = serde_json::to_value(scenario)?;

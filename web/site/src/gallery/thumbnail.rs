@@ -6,7 +6,7 @@ use anyhow::{Context as _, Error, Result};
 use std::path::Path;
 use std::{fs, thread};
 use switchyard::builtin::{self, TITLES};
-use switchyard::lab::{Subject, builtins};
+use switchyard::lab::{LabInput, builtins};
 use switchyard::scenario::Scenario;
 use switchyard_diagram::{Judged, Options, View};
 use switchyard_picture::player::Player;
@@ -88,7 +88,7 @@ fn of_scenario(scenario: Scenario) -> Result<[String; 2]> {
 }
 
 fn of_experiment(name: &str) -> Result<[String; 2]> {
-    let subject = Subject::open(name).map_err(Error::msg)?;
+    let subject = LabInput::open(name).map_err(Error::msg)?;
     let Some(recording) = subject.recording().map_err(Error::msg)? else {
         return of_scenario(Scenario::parse(&subject.about().text)?);
     };

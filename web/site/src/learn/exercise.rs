@@ -80,9 +80,9 @@ pub(super) fn frame(key: &str, views: &str, task: &str, page: &str, lang: Lang) 
          <switchyard-figure exercise=\"{key}\" views=\"{views}\" language=\"{}\">{task}</switchyard-figure>\
          <p class=\"open\"><a href=\"{page}\">{}</a></p>\
          <p class=\"code\" role=\"status\" hidden>{} <code></code></p></section>",
-        Word::Exercise.say(lang),
+        Word::Exercise.translate(lang),
         lang.tag(),
-        Word::Open.say(lang),
-        Word::Code.say(lang),
+        Word::Open.translate(lang),
+        Word::Code.translate(lang),
     )
 }

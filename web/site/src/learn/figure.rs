@@ -118,7 +118,7 @@ pub(super) fn choice(place: &str, number: usize, name: &str) -> String {
 
 /// The stills between their knob and their caption.
 pub(super) fn framed(element: &Element<'_>, choices: &str, stills: &str, lang: Lang) -> String {
-    let label = if element.get("label").is_empty() { Word::Knob.say(lang) } else { element.get("label") };
+    let label = if element.get("label").is_empty() { Word::Knob.translate(lang) } else { element.get("label") };
     let knob = match choices.is_empty() {
         true => String::new(),
         false => format!("<fieldset class=\"knob\"><legend>{}</legend>{choices}</fieldset>", escaped(label)),
@@ -151,7 +151,7 @@ fn variant(element: &Element<'_>, run: &Run, at: Time, runs: &Runs, lang: Lang) 
     out += &stills(Session::new(scenario)?, at, element.get("views"), broad, lang)?;
     out += &transcript(session, lang);
     out += "</switchyard-figure>";
-    out += &format!("<p class=\"open\"><a href=\"{address}\">{}</a></p>", Word::Open.say(lang));
+    out += &format!("<p class=\"open\"><a href=\"{address}\">{}</a></p>", Word::Open.translate(lang));
     Ok(out + &measured(element, run, runs, lang)?)
 }
 
@@ -185,7 +185,10 @@ fn transcript(session: Session, lang: Lang) -> String {
         format!("<li><time>{}</time> {sentence}</li>", stamp(event.at))
     };
     let lines: String = told.iter().rev().map(line).collect();
-    format!("<details class=\"transcript\"><summary>{}</summary><ol>{lines}</ol></details>", Word::Transcript.say(lang))
+    format!(
+        "<details class=\"transcript\"><summary>{}</summary><ol>{lines}</ol></details>",
+        Word::Transcript.translate(lang)
+    )
 }
 
 /// The figures that the run comes to.

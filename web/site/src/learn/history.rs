@@ -67,7 +67,7 @@ fn variant(case: &Case, may_wake: bool, lang: Lang) -> String {
         ),
         false => still,
     };
-    let open = Word::Open.say(lang);
+    let open = Word::Open.translate(lang);
     format!(
         "{still}<p class=\"open\"><a href=\"[[root]]lab/?view={view}&amp;consistency={consistency}#{link}\">{open}</a></p>"
     )

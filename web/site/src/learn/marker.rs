@@ -64,7 +64,7 @@ fn one(marker: &str, runs: &Runs, lang: Lang) -> Result<String> {
         return super::glyph::svg(name.trim());
     }
     if let Some(inked) = marker.strip_prefix("ink ") {
-        return ink(inked);
+        return colour(inked);
     }
     if let Some(claim) = marker.strip_prefix("check ") {
         check(claim, runs)?;
@@ -74,7 +74,7 @@ fn one(marker: &str, runs: &Runs, lang: Lang) -> Result<String> {
     formatted(value(expression.trim_start_matches("= "), runs)?, format, lang)
 }
 
-fn ink(marker: &str) -> Result<String> {
+fn colour(marker: &str) -> Result<String> {
     let (colour, words) = marker.split_once(' ').context("expected ink COLOUR WORDS")?;
     let numbered = |kind: &str, count: u8| (0..count).any(|number| colour == format!("{kind}-{number}"));
     let is_known = ["good", "bad", "accent"].contains(&colour) || numbered("class", 8) || numbered("term", 6);

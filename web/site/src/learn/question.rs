@@ -123,7 +123,7 @@ impl Question {
         // Whatever holds already would not be a prediction.
         let until = session.until();
         let now = runs.world(&Run { at: Some(session.now()), ..self.run("")? }, |world| {
-            claims.iter().any(|claim| claim.holds(world, switchyard::predicate::Happened::default()))
+            claims.iter().any(|claim| claim.holds(world, switchyard::predicate::EventCategories::default()))
         })?;
         ensure!(!now, "a choice is true at {} already", session.now());
         let Advanced::Stopped(hit) = session.advance_until(until, u64::MAX, &mut probe) else {
@@ -188,7 +188,7 @@ impl Question {
                 let mut session = Session::new(runs.scenario(&self.run("")?)?)?;
                 session.seek(at);
                 let drawn = stills(Session::new(session.scenario().clone())?, at, &self.views, BROAD, lang)?;
-                let (stamp, open) = (stamp(at), Word::Open.say(lang));
+                let (stamp, open) = (stamp(at), Word::Open.translate(lang));
                 let link = self.way(&session, &truth);
                 drawn + &format!("<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>")
             }
@@ -199,14 +199,14 @@ impl Question {
              <details data-right=\"{}\"><summary>{}</summary><p class=\"answer\">{} <strong>{}</strong></p>\
              <p>{}</p><p class=\"kind\">{}</p>{}</details></section>",
             live_views(&self.views),
-            Word::Predict.say(lang),
+            Word::Predict.translate(lang),
             escaped(&self.ask),
             truth.right,
-            Word::Reveal.say(lang),
-            Word::Answer.say(lang),
+            Word::Reveal.translate(lang),
+            Word::Answer.translate(lang),
             escaped(&self.choices[truth.right].say),
             escaped(&self.because),
-            Word::Why.say(lang),
+            Word::Why.translate(lang),
             truth.reasons,
         ))
     }

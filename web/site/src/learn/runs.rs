@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use switchyard::builtin;
 use switchyard::clock::{Duration, Time};
 use switchyard::expect::{self, Claim};
-use switchyard::predicate::{Predicate, Subject};
+use switchyard::predicate::{ExpectationTarget, Predicate};
 use switchyard::scenario::Scenario;
 use switchyard::world::World;
 
@@ -99,7 +99,7 @@ impl Runs {
     pub fn figure(&self, run: &Run, name: &str) -> Result<f64> {
         let value = self.world(run, |world| {
             let named = expect::figure(&world.view(), name);
-            named.or_else(|| Subject::parse(name).ok()?.value(world))
+            named.or_else(|| ExpectationTarget::parse(name).ok()?.value(world))
         })?;
         value.filter(|value| value.is_finite()).ok_or_else(|| anyhow!("{}: there is no figure {name:?}", run.scenario))
     }

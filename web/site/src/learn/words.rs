@@ -33,7 +33,7 @@ pub enum Word {
 
 impl Word {
     /// In this language.
-    pub fn say(self, lang: Lang) -> &'static str {
+    pub fn translate(self, lang: Lang) -> &'static str {
         let (english, chinese) = match self {
             Self::Knob => ("Try", "试一试"),
             Self::Open => ("Open in Switchyard", "在 Switchyard 中打开"),

@@ -74,7 +74,7 @@ pub fn table(policies: &[Policy], lang: Lang) -> String {
 }
 
 impl Page<'_> {
-    fn say(&self, english: &'static str, chinese: &'static str) -> &'static str {
+    fn translate(&self, english: &'static str, chinese: &'static str) -> &'static str {
         in_lang(self.lang, english, chinese)
     }
 
@@ -86,11 +86,11 @@ impl Page<'_> {
     fn facts(&self, lessons: &Lessons) -> String {
         let Policy { family, key, path, source, .. } = self.policy;
         let mut rows = vec![
-            (self.say("Family", "类别"), format!("<a href=\"{family}.html\">{}</a>", escaped(self.above.family))),
-            (self.say("Key", "键"), format!("<code>{path}: {key}</code>")),
+            (self.translate("Family", "类别"), format!("<a href=\"{family}.html\">{}</a>", escaped(self.above.family))),
+            (self.translate("Key", "键"), format!("<code>{path}: {key}</code>")),
         ];
         if !source.is_empty() {
-            rows.push((self.say("Source", "出处"), escaped(source)));
+            rows.push((self.translate("Source", "出处"), escaped(source)));
         }
         let folder = crate::book::folder_of(self.lang);
         let link = |lesson: &super::lessons::Lesson| {
@@ -98,7 +98,7 @@ impl Page<'_> {
         };
         let used: Vec<_> = lessons.with(self.policy).map(link).collect();
         if !used.is_empty() {
-            rows.push((self.say("Lessons", "课程"), used.join("<br>")));
+            rows.push((self.translate("Lessons", "课程"), used.join("<br>")));
         }
         let row = |(name, value): &(&str, String)| format!("<tr><th scope=\"row\">{name}</th><td>{value}</td></tr>");
         format!("<table class=\"facts\"><tbody>{}</tbody></table>\n", rows.iter().map(row).collect::<String>())
@@ -121,7 +121,7 @@ impl Page<'_> {
             "<{FIGURE} scenario=\"{}\" at=\"{}\" views=\"{views}\"><strong>{}</strong> {}</{FIGURE}>\n",
             self.key,
             at.since(Time::ZERO),
-            escaped(&format!("{title}{}", self.say(".", "。"))),
+            escaped(&format!("{title}{}", self.translate(".", "。"))),
             escaped(summary),
         ))
     }
@@ -133,8 +133,11 @@ impl Page<'_> {
         let found = others.iter().map(|other| outcome(&self.scenario, &[(other.path, other.key)]));
         let found: Vec<Option<Vec<Claim>>> = found.collect();
         let names = others.iter().map(|other| format!("<a href=\"{}\">{}</a>", other.file(), other.name));
-        let head =
-            [self.say("Metric", "指标").to_owned(), self.say("Expected", "预期").to_owned(), self.policy.name.clone()];
+        let head = [
+            self.translate("Metric", "指标").to_owned(),
+            self.translate("Expected", "预期").to_owned(),
+            self.policy.name.clone(),
+        ];
         let head: String = head.into_iter().chain(names).map(|name| format!("<th scope=\"col\">{name}</th>")).collect();
         let row = |claim: &Claim| {
             let name = figure_name(&claim.name, self.lang).map(|name| escaped(&name));
@@ -143,7 +146,7 @@ impl Page<'_> {
             let under = found.iter().map(|claims| {
                 let claim = claims.as_ref().and_then(|claims| claims.iter().find(|other| other.name == claim.name));
                 claim.map_or_else(
-                    || format!("<td>{}</td>", self.say("does not apply", "不适用")),
+                    || format!("<td>{}</td>", self.translate("does not apply", "不适用")),
                     |claim| self.cell(claim),
                 )
             });
@@ -152,8 +155,8 @@ impl Page<'_> {
         };
         let rows: String = own.iter().map(row).collect();
         let [title, text] = [
-            self.say("What the run comes to", "运行的结果"),
-            self.say(
+            self.translate("What the run comes to", "运行的结果"),
+            self.translate(
                 "Measured when this page was built: the same tasks, and only the policy is another, with its default parameters. What breaks the scenario's claim is marked.",
                 "制作本页时实测：任务相同，只换策略，换上的策略取默认参数。违背场景断言的数值带有标记。",
             ),
@@ -169,22 +172,22 @@ impl Page<'_> {
         match claim.is_met() {
             true => format!("<td>{text}</td>"),
             false => {
-                let said = self.say("not as claimed", "不符合断言");
+                let said = self.translate("not as claimed", "不符合断言");
                 format!("<td class=\"off\">{text} <span role=\"img\" aria-label=\"{said}\">✗</span></td>")
             }
         }
     }
 
     fn params(&self) -> String {
-        let title = self.say("Parameters", "参数");
+        let title = self.translate("Parameters", "参数");
         if self.policy.params.is_empty() {
-            return format!("## {title}\n\n{}\n", self.say("It has none.", "没有参数。"));
+            return format!("## {title}\n\n{}\n", self.translate("It has none.", "没有参数。"));
         }
         let head = [
-            self.say("Name", "名称"),
-            self.say("Default", "默认值"),
-            self.say("Takes", "取值"),
-            self.say("What it does", "作用"),
+            self.translate("Name", "名称"),
+            self.translate("Default", "默认值"),
+            self.translate("Takes", "取值"),
+            self.translate("What it does", "作用"),
         ];
         let head: String = head.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();
         let row = |param: &'static Param| {
@@ -210,10 +213,10 @@ impl Page<'_> {
     fn choosing(&self) -> Result<String> {
         let mut out = format!(
             "## {}\n\n{}\n\n```yaml\n{}```\n\n{}\n\n```sh\nswitchyard run {}\n",
-            self.say("How to choose it", "怎样选用"),
-            self.say("In a scenario:", "在场景里："),
+            self.translate("How to choose it", "怎样选用"),
+            self.translate("In a scenario:", "在场景里："),
             snippet(self.policy, &self.scenario),
-            self.say(
+            self.translate(
                 "From the command line, with the scenario above and with one of yours:",
                 "在命令行上，用上面的场景，或者你自己的："
             ),
@@ -229,7 +232,7 @@ impl Page<'_> {
         out += "```\n";
         if lanes.len() > 1 {
             let link = race_link(&self.scenario, path, &lanes)?;
-            let said = self.say("Race it against those beside it in the playground", "在演练场里与前后策略竞赛");
+            let said = self.translate("Race it against those beside it in the playground", "在演练场里与前后策略竞赛");
             out += &format!("\n<p class=\"race\"><a href=\"{PLAYGROUND}#{link}\">{said}</a></p>\n");
         }
         Ok(out)
@@ -248,7 +251,7 @@ impl Page<'_> {
         let line = |policy: &Policy| format!("- [{}]({}.md): {}\n", policy.name, policy.stem(), policy.summary);
         let lines: String = self.policy.beside.iter().filter_map(|key| self.find(key)).map(line).collect();
         let all = format!("- [{}]({}.md)\n", self.above.family, self.policy.family);
-        format!("## {}\n\n{lines}{all}", self.say("Beside it", "相邻的策略"))
+        format!("## {}\n\n{lines}{all}", self.translate("Beside it", "相邻的策略"))
     }
 }
 

@@ -25,6 +25,6 @@ pub fn sections(key: &str, lang: Lang) -> Result<String> {
         Ok(format!("- `{}`: <a href=\"{PLAYGROUND}#{link}\">{}</a>\n", rule.key, said(rule.question)))
     };
     let items = profile.mistakes.iter().map(item).collect::<Result<String>>()?;
-    let (words, mistakes) = (in_lang(lang, "Words and costs", "术语与代价"), lang.say(Text::BreakRule));
+    let (words, mistakes) = (in_lang(lang, "Words and costs", "术语与代价"), lang.translate(Text::BreakRule));
     Ok(format!("## {words}\n\n<table class=\"facts\"><tbody>{rows}</tbody></table>\n\n## {mistakes}\n\n{items}"))
 }

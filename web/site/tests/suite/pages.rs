@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use switchyard::builtin::SCENARIOS;
-use switchyard::lab::Subject;
+use switchyard::lab::LabInput;
 use switchyard::link;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::{self, BOOKS};
@@ -104,7 +104,7 @@ fn every_link_inside_the_site_leads_somewhere() {
             if OTHERS.iter().any(|other| path == format!("{root}{other}")) {
                 // The links of the playground and of the laboratory have to be good ones.
                 let opens = match path.ends_with("lab/") {
-                    true => Subject::open(fragment).is_ok(),
+                    true => LabInput::open(fragment).is_ok(),
                     false => is_named(fragment) || link::decode(fragment).is_ok(),
                 };
                 assert!(fragment.is_empty() || opens, "{}: {target}", file.display());

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use switchyard::lab::Subject;
+use switchyard::lab::LabInput;
 use switchyard::{cluster, import};
 use switchyard_places::Place;
 use switchyard_site::sources;
@@ -22,7 +22,7 @@ fn a_file_is_sent_exactly_where_it_alone_can_be_read() {
             continue;
         }
         let on_playground = cluster::is_dump(text.as_bytes()) || import::open(&name, text.as_bytes()).is_ok();
-        let expected = match (on_playground, Subject::open(&text).is_ok()) {
+        let expected = match (on_playground, LabInput::open(&text).is_ok()) {
             (true, false) => Some(Place::Playground),
             (false, true) => Some(Place::Laboratory),
             _ => None,

@@ -41,21 +41,21 @@ pub(super) fn overview(scene: &Scene, figures: &ClientFigures) -> Html {
 /// The amplification of each layer, where there are several.
 pub(super) fn layers(scene: &Scene, figures: &ClientFigures) -> Option<Html> {
     let layer = |it: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, it.class), decimal(it.amplification, 1)) }</span> };
-    (figures.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.say(Text::Amplification) }</b>{ for figures.layers.iter().map(layer) }</p> })
+    (figures.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for figures.layers.iter().map(layer) }</p> })
 }
 
 /// Each reason leads to the last request that failed for it.
 pub(super) fn failures(scene: &Scene, figures: &ClientFigures) -> Html {
     let reason = |count: &FailureCount| {
         html! {
-            <button key={count.reason as usize} class="link" data-testid="failure" title={scene.say(Text::SeeWhy)} onclick={count.last.map(|seq| scene.on(Command::Visit(seq)))}>
-                { format!("{} × {}", scene.say(failure_texts(count.reason)[0]), count.requests) }
+            <button key={count.reason as usize} class="link" data-testid="failure" title={scene.translate(Text::SeeWhy)} onclick={count.last.map(|seq| scene.on(Command::ExplainEvent(seq)))}>
+                { format!("{} × {}", scene.translate(failure_texts(count.reason)[0]), count.requests) }
             </button>
         }
     };
     html! {
-        <p class="row"><b>{ scene.say(Text::FailedRequests) }</b>
-            if figures.failures.is_empty() { <span class="soft">{ scene.say(Text::NoneYet) }</span> } else { <>{ for figures.failures.iter().map(reason) }</> }
+        <p class="row"><b>{ scene.translate(Text::FailedRequests) }</b>
+            if figures.failures.is_empty() { <span class="soft">{ scene.translate(Text::NoneYet) }</span> } else { <>{ for figures.failures.iter().map(reason) }</> }
         </p>
     }
 }
@@ -68,11 +68,11 @@ pub(crate) fn tables(scene: &Scene, figures: &ClientFigures) -> Html {
         [&[name(it.class)], &counts[..], &[decimal(it.amplification, 2)]].concat()
     };
     let client = |it: &ClientView| {
-        let circuit = it.circuit.map_or("–", |state| scene.say(circuit_text(state)));
+        let circuit = it.circuit.map_or("–", |state| scene.translate(circuit_text(state)));
         let limit = it.limit.map_or("–".to_owned(), |limit| limit.to_string());
         vec![
             format!("{} {}", name(it.class), it.number + 1),
-            scene.say(state(it).1).to_owned(),
+            scene.translate(state(it).1).to_owned(),
             it.open.to_string(),
             circuit.to_owned(),
             limit,
@@ -110,9 +110,9 @@ pub fn marks(scene: &Scene, figures: &ClientFigures, class: ClassId) -> Html {
     let circuit = own.iter().filter_map(|client| client.circuit).max().filter(|state| *state != Circuit::Closed);
     html! {
         <span class="patience" data-testid="patience">
-            { for counts.map(|(class, label, count)| html! { <span title={scene.say(label)}><i {class}></i><b>{ count }</b><small>{ scene.say(label) }</small></span> }) }
+            { for counts.map(|(class, label, count)| html! { <span title={scene.translate(label)}><i {class}></i><b>{ count }</b><small>{ scene.translate(label) }</small></span> }) }
             if own.len() > 1 { <span class="each" aria-hidden="true">{ for own.iter().map(|client| html! { <i class={state(client).0}></i> }) }</span> }
-            if let Some(state) = circuit { <em>{ scene.fill(Text::BreakerIs, &[scene.say(circuit_text(state))]) }</em> }
+            if let Some(state) = circuit { <em>{ scene.fill(Text::BreakerIs, &[scene.translate(circuit_text(state))]) }</em> }
         </span>
     }
 }

@@ -6,7 +6,7 @@ use crate::state::{Command, Scene};
 use crate::widgets::headline::{self, summary};
 use switchyard::clock::Duration;
 use switchyard::ids::Seq;
-use switchyard::scenario::{Input, Scenario, Spell};
+use switchyard::scenario::{Input, Scenario, TimedCondition};
 use switchyard::view::Health;
 use switchyard_picture::numbers::{length, seconds};
 use switchyard_picture::race::Choice;
@@ -36,7 +36,7 @@ fn cures(scenario: &Scenario) -> Vec<Cure> {
 fn stall(scene: &Scene, span: Duration) -> Option<(String, Option<Command>)> {
     let node = scene.frame.view.workers.iter().rfind(|worker| worker.health != Health::Removed)?.name.clone();
     let label = scene.fill(Text::StallFor, &[&node, &length(span)]);
-    Some((label, doing(&scene.frame, scene.ui.lang, Input::Stall(Spell { node, length: span })).ok()))
+    Some((label, doing(&scene.frame, scene.ui.lang, Input::Stall(TimedCondition { node, length: span })).ok()))
 }
 
 /// The slider and the cures.
@@ -53,17 +53,17 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     };
     let switch = |cure: &Cure| {
         let on = !view.policies.is_changed_by(&cure.apply);
-        let onclick = scene.on(Command::Act(if on { &cure.undo } else { &cure.apply }.clone()));
+        let onclick = scene.on(Command::ApplyInput(if on { &cure.undo } else { &cure.apply }.clone()));
         html! { <button class="plain boxed" data-testid="cure" aria-pressed={on.to_string()} {onclick}>{ name_of(scene.ui.lang, &cure.apply) }</button> }
     };
     html! {
         <div class="levers">
             <p class="row stall">
                 <input type="range" min="100" max="3000" step="100" value={millis.to_string()} data-testid="stall-length"
-                    aria-label={scene.say(Text::StallLength)} aria-valuetext={length(span)} {oninput} />
+                    aria-label={scene.translate(Text::StallLength)} aria-valuetext={length(span)} {oninput} />
                 <button class="plain boxed" data-testid="stall" aria-disabled={command.is_none().to_string()} onclick={command.map(|command| scene.on(command))}>{ label }</button>
             </p>
-            if !cures.is_empty() { <p class="row"><b>{ scene.say(Text::TryCure) }</b>{ for cures.iter().map(switch) }</p> }
+            if !cures.is_empty() { <p class="row"><b>{ scene.translate(Text::TryCure) }</b>{ for cures.iter().map(switch) }</p> }
         </div>
     }
 }
@@ -79,7 +79,7 @@ fn Headline(scene: &Scene) -> Html {
     let (said, offer) = of_outage(scene, &cures).unwrap_or_else(|| (summary(scene), None));
     let play = if scene.frame.view.next == Seq(0) { Text::LeadRun } else { Text::LeadResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
-        .then(|| (scene.say(play).to_owned(), Some(Command::Play(true))));
+        .then(|| (scene.translate(play).to_owned(), Some(Command::Play(true))));
     headline::line(scene, said, run.or(offer).or_else(|| headline::race(scene)))
 }
 
@@ -100,9 +100,9 @@ fn of_outage(scene: &Scene, cures: &[Cure]) -> Option<Said> {
     let failing = if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > asked / 4.0 };
     Some(match () {
         () if failing && attempts > 1.3 * asked && served > 2.0 * answered => {
-            (scene.say(Text::LeadStorm).to_owned(), cure)
+            (scene.translate(Text::LeadStorm).to_owned(), cure)
         }
-        () if failing => (scene.say(Text::LeadFailing).to_owned(), cure),
+        () if failing => (scene.translate(Text::LeadFailing).to_owned(), cure),
         () if clients.outage > 0.0 => {
             (scene.fill(Text::LeadCured, &[&seconds(clients.outage).replace(' ', "\u{a0}")]), None)
         }

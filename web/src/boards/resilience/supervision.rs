@@ -45,7 +45,7 @@ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     };
     html! {
         <figure class="chart" data-testid="suspicion">
-            <figcaption>{ scene.say(Text::Suspicion) }</figcaption>
+            <figcaption>{ scene.translate(Text::Suspicion) }</figcaption>
             <div class="strips">{ for (0..).zip(&trend.lines).map(strip) }<span></span>{ axis(Time::ZERO, reach, 4) }</div>
         </figure>
     }
@@ -69,9 +69,9 @@ pub(super) fn healing(scene: &Scene, figures: &HealingFigures) -> Html {
     ];
     let done = figures.named().into_iter().zip(labels).filter(|((_, count), _)| *count > 0);
     html! {
-        <p class="row" data-testid="healing"><b>{ scene.say(Text::Healing) }</b>
-            if *figures == HealingFigures::default() { <span class="soft">{ scene.say(Text::NoneYet) }</span> }
-            { for done.map(|((_, count), label)| html! { <span>{ format!("{} × {count}", scene.say(label)) }</span> }) }
+        <p class="row" data-testid="healing"><b>{ scene.translate(Text::Healing) }</b>
+            if *figures == HealingFigures::default() { <span class="soft">{ scene.translate(Text::NoneYet) }</span> }
+            { for done.map(|((_, count), label)| html! { <span>{ format!("{} × {count}", scene.translate(label)) }</span> }) }
         </p>
     }
 }
@@ -81,9 +81,9 @@ pub(super) fn alarms(scene: &Scene, alarms: &[AlarmView]) -> Html {
         let state = [Text::AlarmQuiet, Text::AlarmPending, Text::AlarmFiring]
             [usize::from(alarm.holds) + usize::from(alarm.firing)];
         let value = alarm.value.map_or("–".to_owned(), |value| short(value, 2));
-        html! { <span class={classes!("alarm", alarm.firing.then_some("firing"))} data-testid="alarm">{ format!("{} · {} · {value}", alarm.name, scene.say(state)) }</span> }
+        html! { <span class={classes!("alarm", alarm.firing.then_some("firing"))} data-testid="alarm">{ format!("{} · {} · {value}", alarm.name, scene.translate(state)) }</span> }
     };
-    html! { if !alarms.is_empty() { <p class="row"><b>{ scene.say(Text::Alarms) }</b>{ for alarms.iter().map(one) }</p> } }
+    html! { if !alarms.is_empty() { <p class="row"><b>{ scene.translate(Text::Alarms) }</b>{ for alarms.iter().map(one) }</p> } }
 }
 
 pub(super) fn availability(scene: &Scene, figures: &AvailabilityFigures) -> Html {

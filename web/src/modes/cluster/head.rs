@@ -6,7 +6,7 @@ use crate::browser;
 use crate::shell::files;
 use crate::state::cluster::{Dump, Source};
 use crate::state::{Command, Scene, when};
-use crate::widgets::arrows::Way;
+use crate::widgets::arrows::FocusMove;
 use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
@@ -20,12 +20,12 @@ pub fn tabs(board: &Board) -> Html {
         let (tab, id, label) = TABS[place];
         let is_current = tab == board.choices.tab;
         let onkeydown = when(board.choose, move |event: KeyboardEvent| {
-            let to = match Way::of_key(&event.key())? {
-                Way::Left => place + TABS.len() - 1,
-                Way::Right => place + 1,
-                Way::First => 0,
-                Way::Last => TABS.len() - 1,
-                Way::Up | Way::Down => return None,
+            let to = match FocusMove::of_key(&event.key())? {
+                FocusMove::Left => place + TABS.len() - 1,
+                FocusMove::Right => place + 1,
+                FocusMove::First => 0,
+                FocusMove::Last => TABS.len() - 1,
+                FocusMove::Up | FocusMove::Down => return None,
             };
             let (tab, id, _) = TABS[to % TABS.len()];
             event.prevent_default();
@@ -35,10 +35,10 @@ pub fn tabs(board: &Board) -> Html {
         html! {
             <button class={classes!("kube-tab", is_current.then_some("current"))} role="tab" {id} data-testid={id} aria-controls="cluster-panel"
                 aria-selected={is_current.to_string()} tabindex={if is_current { "0" } else { "-1" }}
-                onclick={board.choose.reform(move |_| Choice::Tab(tab))} {onkeydown}>{ board.say(label) }</button>
+                onclick={board.choose.reform(move |_| Choice::Tab(tab))} {onkeydown}>{ board.translate(label) }</button>
         }
     };
-    html! { <div class="kube-tabs" role="tablist" aria-label={board.say(Text::ClusterTitle)}>{ for (0..TABS.len()).map(tab) }</div> }
+    html! { <div class="kube-tabs" role="tablist" aria-label={board.translate(Text::ClusterTitle)}>{ for (0..TABS.len()).map(tab) }</div> }
 }
 
 /// The size of the cluster.
@@ -57,24 +57,24 @@ pub fn buttons(scene: &Scene, dump: &Dump) -> Html {
         let emit = scene.emit.clone();
         html! {
             <button class="plain" data-testid="cluster-simulate" onclick={move |_| files::read(file.clone(), emit.clone())}>
-                { icon("play") }{ scene.say(Text::ClusterSimulate) }
+                { icon("play") }{ scene.translate(Text::ClusterSimulate) }
             </button>
         }
     });
     html! {
         <div class="kube-buttons">
-            <button class="plain" onclick={scene.on(Command::Browse)}>{ icon("open") }{ scene.say(Text::ClusterOpenFiles) }</button>
-            <button class="plain" onclick={|_| browser::click("cluster-folder")}>{ scene.say(Text::ClusterOpenFolder) }</button>
+            <button class="plain" onclick={scene.on(Command::BrowseFiles)}>{ icon("open") }{ scene.translate(Text::ClusterOpenFiles) }</button>
+            <button class="plain" onclick={|_| browser::click("cluster-folder")}>{ scene.translate(Text::ClusterOpenFolder) }</button>
             <input type="file" id="cluster-folder" data-testid="cluster-folder" hidden=true webkitdirectory=true {onchange} />
             { for simulate }
-            <button class="plain" data-testid="cluster-close" onclick={scene.on(Command::Cluster(None))}>{ icon("close") }{ scene.say(Text::Close) }</button>
+            <button class="plain" data-testid="cluster-close" onclick={scene.on(Command::Cluster(None))}>{ icon("close") }{ scene.translate(Text::Close) }</button>
         </div>
     }
 }
 
 /// Where the cluster comes from, and that it stays here.
 pub fn origin(scene: &Scene, dump: &Dump) -> &'static str {
-    scene.say(match *dump.0 {
+    scene.translate(match *dump.0 {
         Source::Example => Text::ClusterExample,
         Source::Link(_) => Text::ClusterFromLink,
         Source::Files(_) => Text::ClusterPrivate,
@@ -86,7 +86,7 @@ pub fn foot(scene: &Scene, notes: Vec<String>) -> Html {
     html! {
         <div class="kube-foot">
             { for notes.into_iter().map(|note| html! { <p>{ note }</p> }) }
-            <p>{ scene.say(Text::ClusterHowTo) }</p>
+            <p>{ scene.translate(Text::ClusterHowTo) }</p>
             <code>{ KUBECTL }</code>
         </div>
     }

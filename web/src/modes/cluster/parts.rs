@@ -5,7 +5,7 @@ use super::choices::{Choice, Choices, ROWS_MAX};
 use crate::browser;
 use crate::state::{Scene, when};
 use switchyard::cluster::{Move, Overview, Refusal, Sentence, span};
-use switchyard_picture::text::{Lang, Text, Told as _};
+use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::{Callback, Event, Html, html};
 
 /// What every part of the view is a function of, and where choices go.
@@ -25,7 +25,7 @@ pub fn said(lang: Lang, sentence: &Sentence) -> String {
 
 pub fn refused(lang: Lang, refusal: &Refusal) -> String {
     match refusal {
-        Refusal::File { name, problem } => format!("{name}: {}", lang.told(problem)),
+        Refusal::File { name, problem } => format!("{name}: {}", lang.translate_error(problem)),
         Refusal::Question(sentence) => said(lang, sentence),
     }
 }
@@ -55,8 +55,8 @@ pub fn group(label: &'static str, options: Vec<Html>) -> Html {
 }
 
 impl Board<'_> {
-    pub fn say(&self, text: Text) -> &'static str {
-        self.scene.say(text)
+    pub fn translate(&self, text: Text) -> &'static str {
+        self.scene.translate(text)
     }
 
     pub fn said(&self, sentence: &Sentence) -> String {
@@ -75,7 +75,7 @@ impl Board<'_> {
     /// A labelled chooser. Its key makes it anew where another stood, whose selection the browser would keep.
     pub fn chooser(&self, id: &'static str, label: Text, options: Html, choice: fn(String) -> Option<Choice>) -> Html {
         let onchange = when(self.choose, move |event: Event| choice(browser::choice(&event)?));
-        html! { <label key={id}><span>{ self.say(label) }</span><select data-testid={id} {onchange}>{ options }</select></label> }
+        html! { <label key={id}><span>{ self.translate(label) }</span><select data-testid={id} {onchange}>{ options }</select></label> }
     }
 
     pub fn workloads(&self, chosen: &str) -> Vec<Html> {
@@ -95,7 +95,7 @@ impl Board<'_> {
         html! {
             <p class="kube-more">{ told }
                 if self.choices.rows < ROWS_MAX {
-                    <button class="plain boxed" onclick={self.choose.reform(|_| Choice::MoreRows)}>{ self.say(Text::ClusterMore) }</button>
+                    <button class="plain boxed" onclick={self.choose.reform(|_| Choice::MoreRows)}>{ self.translate(Text::ClusterMore) }</button>
                 }
             </p>
         }
@@ -113,7 +113,7 @@ impl Board<'_> {
             html! {
                 <tr>
                     <th scope="row">{ &it.pod }if let Some(note) = &it.note { <small>{ self.said(note) }</small> }</th>
-                    <td title={it.from.clone()}>{ it.from.as_deref().map_or(self.say(Text::ClusterNew), host) }</td>
+                    <td title={it.from.clone()}>{ it.from.as_deref().map_or(self.translate(Text::ClusterNew), host) }</td>
                     <td title={it.to.clone()}>{ host(&it.to) }</td>
                     <td class="kube-time">
                         <span class="kube-track" aria-hidden="true">
@@ -128,13 +128,13 @@ impl Board<'_> {
         let heads = [Text::ClusterPod, Text::ClusterFrom, Text::ClusterTo, Text::ClusterReadyAfter];
         html! {
             <section>
-                <h3>{ self.say(Text::ClusterMoves) }
+                <h3>{ self.translate(Text::ClusterMoves) }
                     <small class="kube-legend" aria-hidden="true">
-                        <i class="kube-waits" />{ self.say(Text::ClusterWaits) }<i />{ self.say(Text::ClusterStarts) }
+                        <i class="kube-waits" />{ self.translate(Text::ClusterWaits) }<i />{ self.translate(Text::ClusterStarts) }
                     </small>
                 </h3>
                 <table class="kube-moves" data-testid="cluster-moves">
-                    <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ self.say(head) }</th> }) }</tr></thead>
+                    <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ self.translate(head) }</th> }) }</tr></thead>
                     <tbody>{ for shown.iter().map(row) }</tbody>
                 </table>
                 { self.more(moves.len()) }

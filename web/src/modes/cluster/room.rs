@@ -11,7 +11,8 @@ use yew::{Html, InputEvent, TargetCast, html};
 
 pub fn controls(board: &Board) -> Html {
     let like = &board.choices.like;
-    let options = [option("", board.say(Text::ClusterOwnPod), like)].into_iter().chain(board.workloads(like)).collect();
+    let options =
+        [option("", board.translate(Text::ClusterOwnPod), like)].into_iter().chain(board.workloads(like)).collect();
     let mut all = vec![board.chooser("cluster-like", Text::ClusterPod, options, |like| Some(Choice::Like(like)))];
     if like.is_empty() {
         let oninput = when(board.choose, |event: InputEvent| {
@@ -19,7 +20,7 @@ pub fn controls(board: &Board) -> Html {
         });
         all.push(html! {
             <textarea key="manifest" rows="7" maxlength="100000" spellcheck="false" autocapitalize="off" data-testid="cluster-manifest"
-                aria-label={board.say(Text::ClusterOwnPod)} value={board.choices.manifest.clone()} {oninput} />
+                aria-label={board.translate(Text::ClusterOwnPod)} value={board.choices.manifest.clone()} {oninput} />
         });
     }
     all.into_iter().collect()
@@ -35,7 +36,7 @@ pub fn fits(board: &Board, fits: &Fits) -> Html {
             <div class="kube-stack">
                 if !fits.nodes.is_empty() {
                     <section>
-                        <h3>{ board.say(Text::ClusterRoomFor) }</h3>
+                        <h3>{ board.translate(Text::ClusterRoomFor) }</h3>
                         <ul class="kube-meters">{ for fits.nodes.iter().take(board.choices.rows).map(node) }</ul>
                         { board.more(fits.nodes.len()) }
                     </section>
@@ -44,10 +45,10 @@ pub fn fits(board: &Board, fits: &Fits) -> Html {
             </div>
             <div class="kube-first kube-stack">
                 if let Some(limit) = &fits.limit {
-                    <section><h3>{ board.say(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ board.said(limit) }</li></ul></section>
+                    <section><h3>{ board.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ board.said(limit) }</li></ul></section>
                 }
                 if !fits.stranded.is_empty() {
-                    <section><h3>{ board.say(Text::ClusterStranded) }</h3><ul class="kube-cards">{ for stranded }</ul></section>
+                    <section><h3>{ board.translate(Text::ClusterStranded) }</h3><ul class="kube-cards">{ for stranded }</ul></section>
                 }
             </div>
         </div>
@@ -70,7 +71,7 @@ pub fn repack(board: &Board, repack: &Repack) -> Html {
             <div class="kube-stack">
                 if !repack.freed.is_empty() {
                     <section>
-                        <h3>{ board.say(Text::ClusterFreed) }</h3>
+                        <h3>{ board.translate(Text::ClusterFreed) }</h3>
                         <ul class="kube-chips">{ for repack.freed.iter().take(rows).map(|it| html! { <li title={it.node.clone()}>{ host(&it.node) }</li> }) }</ul>
                         { board.more(repack.freed.len()) }
                     </section>
@@ -80,7 +81,7 @@ pub fn repack(board: &Board, repack: &Repack) -> Html {
             </div>
             if !kept.is_empty() {
                 <section>
-                    <h3>{ board.say(Text::ClusterKept) }</h3>
+                    <h3>{ board.translate(Text::ClusterKept) }</h3>
                     <ul class="kube-cards">{ for kept.iter().take(rows).map(card) }</ul>
                     { board.more(kept.len()) }
                 </section>
@@ -97,7 +98,7 @@ fn usage(board: &Board) -> Html {
     let usage = &board.overview.usage;
     html! {
         if !usage.is_empty() {
-            <section><h3>{ board.say(Text::ClusterUsage) }</h3><ul class="kube-meters">{ for usage.iter().map(one) }</ul></section>
+            <section><h3>{ board.translate(Text::ClusterUsage) }</h3><ul class="kube-meters">{ for usage.iter().map(one) }</ul></section>
         }
     }
 }

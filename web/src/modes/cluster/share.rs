@@ -4,7 +4,7 @@ use super::choices::Choice;
 use super::parts::{Board, refused};
 use crate::address;
 use crate::background::cluster::Answer;
-use crate::widgets::sheet::Leaf;
+use crate::widgets::dialog::Leaf;
 use switchyard::cluster::Names;
 use switchyard_picture::share::LONGEST;
 use switchyard_picture::text::Text;
@@ -17,36 +17,36 @@ pub enum Request {
 }
 
 /// `answer` is the worker's to the question for a link; `told` says what became of the last request.
-pub fn sheet(board: &Board, answer: Option<&Answer>, told: &str, request: &Callback<Request>) -> Html {
+pub fn dialog(board: &Board, answer: Option<&Answer>, told: &str, request: &Callback<Request>) -> Html {
     let is_anonymous = board.choices.names == Names::Anonymous;
     let other = if is_anonymous { Names::Kept } else { Names::Anonymous };
     let (link, state) = match answer {
-        None => (None, board.say(Text::ClusterWorking).to_owned()),
+        None => (None, board.translate(Text::ClusterWorking).to_owned()),
         Some(Answer::Link(Some(fragment))) if fragment.len() <= LONGEST => {
             (Some(address::link(fragment)), String::new())
         }
         Some(Answer::Refused(refusal)) => (None, refused(board.scene.ui.lang, refusal)),
-        Some(_) => (None, board.say(Text::ClusterNoLink).to_owned()),
+        Some(_) => (None, board.translate(Text::ClusterNoLink).to_owned()),
     };
     let copied = link.clone().unwrap_or_default();
     html! {
         <Leaf scene={board.scene.clone()} title={Text::ClusterShare} name="cluster-share">
-            <p>{ board.say(Text::ClusterShareWhat) }</p>
+            <p>{ board.translate(Text::ClusterShareWhat) }</p>
             <label class="kube-tick">
                 <input type="checkbox" checked={is_anonymous} data-testid="cluster-anonymous" onchange={board.choose.reform(move |_| Choice::Names(other))} />
-                { board.say(Text::ClusterAnonymous) }
+                { board.translate(Text::ClusterAnonymous) }
             </label>
             <p class={if is_anonymous { "soft" } else { "bad" }}>
-                { board.say(if is_anonymous { Text::ClusterAnonymousHow } else { Text::ClusterNamesStay }) }
+                { board.translate(if is_anonymous { Text::ClusterAnonymousHow } else { Text::ClusterNamesStay }) }
             </p>
             if let Some(link) = &link {
-                <input type="text" readonly=true value={link.clone()} aria-label={board.say(Text::ClusterLink)} data-testid="cluster-link" />
+                <input type="text" readonly=true value={link.clone()} aria-label={board.translate(Text::ClusterLink)} data-testid="cluster-link" />
             }
             <footer>
                 <button class="plain main" data-testid="cluster-copy" disabled={link.is_none()} onclick={request.reform(move |_| Request::Copy(copied.clone()))}>
-                    { board.say(Text::ClusterCopy) }
+                    { board.translate(Text::ClusterCopy) }
                 </button>
-                <button class="plain boxed" data-testid="cluster-save" onclick={request.reform(|_| Request::Save)}>{ board.say(Text::ClusterSave) }</button>
+                <button class="plain boxed" data-testid="cluster-save" onclick={request.reform(|_| Request::Save)}>{ board.translate(Text::ClusterSave) }</button>
                 <p role="status" data-testid="cluster-shared">{ if told.is_empty() { &state } else { told } }</p>
             </footer>
         </Leaf>

@@ -7,12 +7,12 @@ use super::parts::{Board, refused, short};
 use super::share::{self, Request};
 use super::{head, room, what_if, why};
 use crate::background::cluster::{Answer, Question};
-use crate::background::{Background, News};
+use crate::background::{Background, WorkerMessage};
 use crate::browser;
 use crate::browser::save;
 use crate::shell::files;
 use crate::state::cluster::{Dump, Source};
-use crate::state::{Command, Scene, Sheet};
+use crate::state::{Command, Dialog, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use std::collections::VecDeque;
 use switchyard::cluster::{Overview, Phrase, Refusal, Sentence};
@@ -35,7 +35,7 @@ pub enum Msg {
     Choose(Choice),
     Share(Request),
     Copied(bool),
-    News(News),
+    News(WorkerMessage),
 }
 
 enum State {
@@ -76,7 +76,7 @@ impl Component for View {
         if old.dump != cx.props().dump {
             *self = Self::create(cx);
         }
-        if old.scene.ui.sheet != cx.props().scene.ui.sheet {
+        if old.scene.ui.dialog != cx.props().scene.ui.dialog {
             self.told.clear();
         }
         self.ask_next(cx);
@@ -92,22 +92,22 @@ impl Component for View {
             }
             (Msg::Choose(_), _) => return false,
             (Msg::Share(Request::Save), _) => {
-                (self.wants_file, self.told) = (true, scene.say(Text::ClusterWorking).to_owned())
+                (self.wants_file, self.told) = (true, scene.translate(Text::ClusterWorking).to_owned())
             }
             (Msg::Share(Request::Copy(link)), _) => match browser::copy(&link) {
                 Some(written) => cx.link().send_future(async { Msg::Copied(JsFuture::from(written).await.is_ok()) }),
                 None => cx.link().send_message(Msg::Copied(false)),
             },
             (Msg::Copied(is_copied), _) => {
-                self.told = scene.say(if is_copied { Text::Copied } else { Text::QuoteNotCopied }).to_owned();
+                self.told = scene.translate(if is_copied { Text::Copied } else { Text::QuoteNotCopied }).to_owned();
             }
-            (Msg::News(News::Written(text)), _) => match serde_json::from_str(&text) {
+            (Msg::News(WorkerMessage::Written(text)), _) => match serde_json::from_str(&text) {
                 Ok(answer) => self.on_answer(cx, answer),
                 Err(error) => self.state = State::Failed(error.to_string()),
             },
             // A panic is followed by the browser's own error, which says less.
-            (Msg::News(News::Failed(_)), State::Failed(_)) => return false,
-            (Msg::News(News::Failed(why)), _) => self.state = State::Failed(why),
+            (Msg::News(WorkerMessage::Failed(_)), State::Failed(_)) => return false,
+            (Msg::News(WorkerMessage::Failed(why)), _) => self.state = State::Failed(why),
             (Msg::News(_), _) => return false,
         }
         self.ask_next(cx);
@@ -123,10 +123,10 @@ impl Component for View {
         };
         let notes = board.iter().flat_map(|board| board.overview.notes.iter().map(|note| board.said(note)));
         let failed = |detail: String| {
-            html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.say(Text::ClusterUnread) }</h2><p class="bad">{ detail }</p></div> }
+            html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.translate(Text::ClusterUnread) }</h2><p class="bad">{ detail }</p></div> }
         };
         html! {
-            <section class="kube" id="stage" data-testid="cluster-view" aria-label={scene.say(Text::ClusterTitle)} tabindex="-1">
+            <section class="kube" id="stage" data-testid="cluster-view" aria-label={scene.translate(Text::ClusterTitle)} tabindex="-1">
                 <Stylesheet text={include_str!("style.css")} />
                 <div class="kube-head" id="cluster">
                     <p data-testid="cluster-origin">
@@ -139,7 +139,7 @@ impl Component for View {
                     (_, Some(board)) => self.answers(cx, board),
                     (State::Refused(refusal), _) => failed(refused(scene.ui.lang, refusal)),
                     (State::Failed(why), _) => failed(why.clone()),
-                    _ => html! { <div class="kube-lead" role="status"><h2 class="soft">{ scene.say(Text::ClusterReading) }</h2></div> },
+                    _ => html! { <div class="kube-lead" role="status"><h2 class="soft">{ scene.translate(Text::ClusterReading) }</h2></div> },
                 } }
                 { head::foot(scene, notes.collect()) }
             </section>
@@ -157,7 +157,7 @@ impl View {
 
     fn ask_next(&mut self, cx: &Context<Self>) {
         let (State::Read(read), None) = (&self.state, &self.asked) else { return };
-        let (choices, is_sharing) = (&read.1, cx.props().scene.ui.sheet == Sheet::Cluster);
+        let (choices, is_sharing) = (&read.1, cx.props().scene.ui.dialog == Dialog::Cluster);
         let list = std::mem::take(&mut self.wants_file).then_some(Question::List(choices.names));
         let mut wanted =
             [list, is_sharing.then_some(Question::Link(choices.names)), choices.question()].into_iter().flatten();
@@ -215,15 +215,17 @@ impl View {
             Some(Answer::Fits(it)) => {
                 (about(&it.pod, it.requests.join(", ")), board.said(&it.summary).into(), room::fits(board, it))
             }
-            Some(Answer::Repack(it)) => {
-                (board.say(Text::ClusterRepackHow).into(), board.said(&it.summary).into(), room::repack(board, it))
-            }
+            Some(Answer::Repack(it)) => (
+                board.translate(Text::ClusterRepackHow).into(),
+                board.said(&it.summary).into(),
+                room::repack(board, it),
+            ),
             Some(Answer::Refused(it)) => {
                 let problem = html! { <p class="bad" role="alert">{ refused(board.scene.ui.lang, it) }</p> };
-                (html! {}, board.say(Text::ClusterNoAnswer).into(), problem)
+                (html! {}, board.translate(Text::ClusterNoAnswer).into(), problem)
             }
-            _ if question.is_none() => (html! {}, board.say(Text::ClusterNonePending).into(), html! {}),
-            _ => (html! {}, board.say(Text::ClusterWorking).into(), html! {}),
+            _ if question.is_none() => (html! {}, board.translate(Text::ClusterNonePending).into(), html! {}),
+            _ => (html! {}, board.translate(Text::ClusterWorking).into(), html! {}),
         };
         let id = TABS.iter().find(|(own, ..)| *own == tab).map(|(_, id, _)| *id);
         html! {
@@ -234,8 +236,8 @@ impl View {
                     <div class="kube-lead" role="status"><p>{ above }</p><h2 data-testid="cluster-answer">{ headline }</h2></div>
                     { body }
                 </div>
-                if board.scene.ui.sheet == Sheet::Cluster {
-                    { share::sheet(board, self.answer(&Question::Link(board.choices.names)), &self.told, &cx.link().callback(Msg::Share)) }
+                if board.scene.ui.dialog == Dialog::Cluster {
+                    { share::dialog(board, self.answer(&Question::Link(board.choices.names)), &self.told, &cx.link().callback(Msg::Share)) }
                 }
             </>
         }

@@ -15,7 +15,7 @@ pub fn controls(board: &Board) -> Html {
     let (choices, overview) = (board.choices, board.overview);
     let chosen = VERBS.iter().find(|(verb, ..)| *verb == choices.verb).map_or("", |(_, key, _)| key);
     let possible = VERBS.iter().filter(|(verb, ..)| *verb != Verb::Scale || !overview.workloads.is_empty());
-    let verbs = possible.map(|(_, key, label)| option(key, board.say(*label), chosen)).collect();
+    let verbs = possible.map(|(_, key, label)| option(key, board.translate(*label), chosen)).collect();
     let mut all = vec![board.chooser("cluster-change", Text::ClusterChange, verbs, |chosen| {
         VERBS.iter().find(|(_, key, _)| *key == chosen).map(|(verb, ..)| Choice::Verb(*verb))
     })];
@@ -40,9 +40,9 @@ fn targets(board: &Board) -> Html {
     let (overview, nodes) = (board.overview, (Text::NodeCountOne, Text::NodeCount));
     html! {
         <>
-            { group(board.say(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }
-            { group(board.say(Text::ClusterPools), options("pool=", &overview.pools, nodes)) }
-            { group(board.say(Text::ClusterWhich), options("", &overview.nodes, (Text::ClusterOnePod, Text::ClusterPods))) }
+            { group(board.translate(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }
+            { group(board.translate(Text::ClusterPools), options("pool=", &overview.pools, nodes)) }
+            { group(board.translate(Text::ClusterWhich), options("", &overview.nodes, (Text::ClusterOnePod, Text::ClusterPods))) }
         </>
     }
 }
@@ -74,7 +74,7 @@ pub fn body(board: &Board, result: &WhatIf) -> Html {
             <div class="kube-stack">{ curve(board, result) }{ board.moves(&result.moves.iter().collect::<Vec<_>>()) }</div>
             if !cards.is_empty() {
                 <section class="kube-first" data-testid="cluster-setbacks">
-                    <h3>{ board.say(Text::ClusterSetbacks) }</h3>
+                    <h3>{ board.translate(Text::ClusterSetbacks) }</h3>
                     <ul class="kube-cards">{ for cards.into_iter() }</ul>
                     { more }
                 </section>
@@ -89,7 +89,7 @@ fn setback(board: &Board, setback: &Setback) -> Html {
         SetbackKind::Pending => Text::ClusterStaysPending,
         SetbackKind::Lost => Text::ClusterLost,
     };
-    board.card("kube-setback", board.say(title).to_owned(), board.said(&setback.cause), listed(&setback.pods))
+    board.card("kube-setback", board.translate(title).to_owned(), board.said(&setback.cause), listed(&setback.pods))
 }
 
 /// The ready pods as steps, between their least and their most, with a dashed line where they were.
@@ -105,7 +105,7 @@ fn curve(board: &Board, result: &WhatIf) -> Html {
     let told = board.scene.fill(Text::ClusterReadyTold, &[&first.to_string(), &least.to_string(), &last.to_string()]);
     html! {
         <section>
-            <h3>{ board.say(Text::ClusterReady) }<small>{ told }</small></h3>
+            <h3>{ board.translate(Text::ClusterReady) }<small>{ told }</small></h3>
             <div class="kube-curve" aria-hidden="true">
                 <p><span>{ most }</span><span>{ least }</span></p>
                 <svg viewBox="-20 0 1040 100" preserveAspectRatio="none">

@@ -4,7 +4,7 @@
 
 use super::choices::Choice;
 use super::parts::{Board, group, host, option, percent};
-use switchyard::cluster::{Bar, Remedy, Row, Why, Zone, listed};
+use switchyard::cluster::{Bar, Explanation, Remedy, Row, Zone, listed};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
@@ -21,8 +21,8 @@ pub fn controls(board: &Board) -> Html {
     });
     let options = html! {
         <>
-            { group(board.say(Text::ClusterPending), pending.collect()) }
-            { group(board.say(Text::ClusterNextPod), board.workloads(chosen)) }
+            { group(board.translate(Text::ClusterPending), pending.collect()) }
+            { group(board.translate(Text::ClusterNextPod), board.workloads(chosen)) }
         </>
     };
     if chosen.is_empty() {
@@ -32,7 +32,7 @@ pub fn controls(board: &Board) -> Html {
     }
 }
 
-pub fn body(board: &Board, why: &Why) -> Html {
+pub fn body(board: &Board, why: &Explanation) -> Html {
     let remedies = why.remedies.iter().enumerate().map(|(place, it)| remedy(board, place, it));
     html! {
         <>
@@ -40,13 +40,13 @@ pub fn body(board: &Board, why: &Why) -> Html {
                 if !why.rows.is_empty() { { funnel(board, why) } }
                 if !why.remedies.is_empty() {
                     <section>
-                        <h3>{ board.say(Text::ClusterRemedies) }</h3>
+                        <h3>{ board.translate(Text::ClusterRemedies) }</h3>
                         <ol class="kube-cards" data-testid="cluster-remedies">{ for remedies }</ol>
                     </section>
                 }
             </div>
             if let Some(message) = &why.message {
-                <p class="kube-describe"><strong>{ board.say(Text::ClusterDescribe) }</strong>{ " " }<code lang="en">{ message }</code></p>
+                <p class="kube-describe"><strong>{ board.translate(Text::ClusterDescribe) }</strong>{ " " }<code lang="en">{ message }</code></p>
             }
         </>
     }
@@ -54,7 +54,7 @@ pub fn body(board: &Board, why: &Why) -> Html {
 
 fn remedy(board: &Board, place: usize, remedy: &Remedy) -> Html {
     let onpointerenter = board.choose.reform(move |_| Choice::Remedy(place));
-    let node = remedy.node.as_deref().map_or(board.say(Text::ClusterNewNode), host);
+    let node = remedy.node.as_deref().map_or(board.translate(Text::ClusterNewNode), host);
     html! {
         <li class={classes!("kube-remedy", (place == board.choices.remedy).then_some("kube-marked"))} {onpointerenter}>
             <strong>{ board.said(&remedy.change) }</strong>
@@ -64,7 +64,7 @@ fn remedy(board: &Board, place: usize, remedy: &Remedy) -> Html {
     }
 }
 
-fn funnel(board: &Board, why: &Why) -> Html {
+fn funnel(board: &Board, why: &Explanation) -> Html {
     let is_drawn = why.zones.iter().map(|zone| zone.bars.len()).sum::<usize>() <= BARS_MAX;
     html! {
         <section class={classes!("kube-funnel", is_drawn.then_some("kube-drawn"))} data-testid="cluster-funnel">
@@ -77,7 +77,7 @@ fn funnel(board: &Board, why: &Why) -> Html {
     }
 }
 
-fn row(board: &Board, why: &Why, place: usize, row: &Row) -> Html {
+fn row(board: &Board, why: &Explanation, place: usize, row: &Row) -> Html {
     let bars = why.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
     let out = bars.filter(|(_, bar)| bar.passed == place).map(|(zone, bar)| {
         let nodes = match &bar.nodes[..] {
@@ -87,13 +87,13 @@ fn row(board: &Board, why: &Why, place: usize, row: &Row) -> Html {
         };
         if bar.found.is_empty() { nodes } else { format!("{nodes}\u{a0}({})", bar.found) }
     });
-    let out = out.collect::<Vec<_>>().join(board.say(Text::ListComma));
+    let out = out.collect::<Vec<_>>().join(board.translate(Text::ListComma));
     let before = place.checked_sub(1).map_or(why.nodes, |above| why.rows[above].left);
     let width = |nodes: usize| format!("width:{}", percent(nodes as f64, why.nodes as f64));
     html! {
         <li>
             <p><strong>{ board.said(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ board.said(detail) }</small> }</p>
-            <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ board.say(Text::ClusterLeft) }</span>{ row.left }</b>
+            <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ board.translate(Text::ClusterLeft) }</span>{ row.left }</b>
             <span class="kube-track" aria-hidden="true"><i class="kube-waits" ~style={width(before)} /><i ~style={width(row.left)} /></span>
             if !out.is_empty() { <small class="kube-out">{ board.scene.fill(Text::ClusterRuledOut, &[&out]) }</small> }
         </li>
@@ -101,11 +101,11 @@ fn row(board: &Board, why: &Why, place: usize, row: &Row) -> Html {
 }
 
 /// A bar is wider with more nodes, and never thinner than its label needs.
-fn weight(why: &Why, bar: &Bar) -> f64 {
+fn weight(why: &Explanation, bar: &Bar) -> f64 {
     1.0 + 4.0 * (bar.nodes.len() - 1) as f64 / why.nodes as f64
 }
 
-fn zone(board: &Board, why: &Why, zone: &Zone) -> Html {
+fn zone(board: &Board, why: &Explanation, zone: &Zone) -> Html {
     let replicas: usize = zone.bars.iter().map(|bar| bar.replicas).sum();
     let has_replicas = why.zones.iter().flat_map(|zone| &zone.bars).any(|bar| bar.replicas > 0);
     html! {
@@ -119,7 +119,7 @@ fn zone(board: &Board, why: &Why, zone: &Zone) -> Html {
     }
 }
 
-fn bar(board: &Board, why: &Why, bar: &Bar) -> Html {
+fn bar(board: &Board, why: &Explanation, bar: &Bar) -> Html {
     let (rows, fits) = (why.rows.len(), bar.passed >= why.rows.len());
     let is_farthest = why.zones.iter().flat_map(|zone| &zone.bars).all(|other| other.passed <= bar.passed);
     let marked = why.remedies.get(board.choices.remedy).map_or(&why.node, |remedy| &remedy.node);

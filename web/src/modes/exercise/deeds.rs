@@ -2,8 +2,8 @@
 //! is pressed here. Nothing has to be typed, and a rule with its values counts as one action.
 
 use crate::inspector::policies::{Chooser, viewed};
-use crate::state::action::{Situation, doing};
-use crate::state::{Command, Scene, Subject};
+use crate::state::action::{ActionContext, doing};
+use crate::state::{Command, Scene, Selected};
 use switchyard::exercise::Exercise;
 use switchyard::scenario::{All, Input};
 use switchyard::trace::PolicyFamily;
@@ -41,8 +41,8 @@ fn family(name: &str) -> Option<PolicyFamily> {
 pub fn deeds(scene: &Scene, exercise: &Exercise, done: usize) -> Html {
     let left = exercise.inputs_max.saturating_sub(done);
     let node = match scene.ui.subject {
-        Subject::Worker(id) => scene.frame.worker(id).map(|worker| worker.name.clone()),
-        Subject::Replica(id) => scene.frame.replica(id).map(|node| node.name.clone()),
+        Selected::Worker(id) => scene.frame.worker(id).map(|worker| worker.name.clone()),
+        Selected::Replica(id) => scene.frame.replica(id).map(|node| node.name.clone()),
         _ => None,
     };
     let may = exercise.may.iter().map(String::as_str);
@@ -50,11 +50,11 @@ pub fn deeds(scene: &Scene, exercise: &Exercise, done: usize) -> Html {
     let chosen = match (&node, wants_node) {
         (_, false) => None,
         (Some(name), _) => Some(scene.fill(Text::TaskNode, &[name])),
-        (None, _) => Some(scene.say(Text::TaskSelect).to_owned()),
+        (None, _) => Some(scene.translate(Text::TaskSelect).to_owned()),
     };
     let buttons = may.clone().filter(|name| family(name).is_none()).filter_map(|name| {
-        let text = scene.say(label(name)?);
-        let wished = if left == 0 { Err(scene.say(Text::TaskNoneLeft).to_owned()) } else { request(scene, name, node.as_ref()) };
+        let text = scene.translate(label(name)?);
+        let wished = if left == 0 { Err(scene.translate(Text::TaskNoneLeft).to_owned()) } else { request(scene, name, node.as_ref()) };
         let disabled = wished.is_err();
         let title = wished.as_ref().err().cloned();
         let onclick = wished.map_or_else(|_| Callback::noop(), |command| scene.on(command));
@@ -69,7 +69,7 @@ pub fn deeds(scene: &Scene, exercise: &Exercise, done: usize) -> Html {
             <div class="verbs">{ for buttons }</div>
             { for may.filter_map(family).map(|of| html! { <Rule key={format!("{of:?}")} scene={scene.clone()} {of} over={left == 0} /> }) }
             if let Some(until) = exercise.scenario.until.filter(|_| done > 0 && !scene.frame.at_end()) {
-                <button class="plain boxed" data-testid="task-finish" onclick={scene.on(Command::Seek(until))}>{ scene.say(Text::TaskFinish) }</button>
+                <button class="plain boxed" data-testid="task-finish" onclick={scene.on(Command::Seek(until))}>{ scene.translate(Text::TaskFinish) }</button>
             }
         </div>
     }
@@ -79,10 +79,11 @@ pub fn deeds(scene: &Scene, exercise: &Exercise, done: usize) -> Html {
 fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, String> {
     let input = match (to_node(name), node) {
         (Some(make), Some(node)) => make(node.clone()),
-        (Some(_), None) => return Err(scene.say(Text::TaskSelect).to_owned()),
+        (Some(_), None) => return Err(scene.translate(Text::TaskSelect).to_owned()),
         _ if name == "heal" => Input::Heal(All::All),
         _ => {
-            let halves = verbs::action("halves").map(|action| Situation::of(&scene.frame, &scene.ui).command(action));
+            let halves =
+                verbs::action("halves").map(|action| ActionContext::of(&scene.frame, &scene.ui).command(action));
             return halves.unwrap_or_else(|| Err(String::new()));
         }
     };
@@ -127,11 +128,11 @@ impl Component for Rule {
         let policy = self.chosen.as_ref().map_or(in_force, |(view, _)| view).clone();
         let wished = self.chosen.as_ref().filter(|(view, _)| !over && view != in_force).map(|(_, input)| input.clone());
         let disabled = wished.is_none();
-        let onclick = wished.map_or_else(Callback::noop, |input| scene.on(Command::Act(input)));
+        let onclick = wished.map_or_else(Callback::noop, |input| scene.on(Command::ApplyInput(input)));
         html! {
             <div class="rule">
                 <Chooser of={*of} {policy} lang={scene.ui.lang} prefix="task-" picked=true emit={cx.link().callback(|input| input)} />
-                <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.say(Text::TaskApply) }</button>
+                <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.translate(Text::TaskApply) }</button>
             </div>
         }
     }

@@ -64,14 +64,14 @@ impl Component for Prediction {
             }
         });
         let verdict =
-            self.guess.map(|guess| scene.say(if guess == right { Text::GuessRight } else { Text::GuessWrong }));
+            self.guess.map(|guess| scene.translate(if guess == right { Text::GuessRight } else { Text::GuessWrong }));
         let answer =
             file.choices.get(right).map(|choice| scene.fill(Text::GuessAnswer, &[&stamp(at), choice.said(tag)]));
         html! {
-            <section class="task" data-testid="prediction" aria-label={scene.say(Text::GuessTitle)}>
+            <section class="task" data-testid="prediction" aria-label={scene.translate(Text::GuessTitle)}>
                 <header>
-                    <h2>{ scene.say(Text::GuessTitle) }</h2>
-                    <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.say(Text::TaskAgain) }</button>
+                    <h2>{ scene.translate(Text::GuessTitle) }</h2>
+                    <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.translate(Text::TaskAgain) }</button>
                 </header>
                 <p>{ file.task.say(tag) }</p>
                 <div class="deeds">
@@ -80,11 +80,11 @@ impl Component for Prediction {
                         if self.is_seen {
                             <p data-testid="guess-answer"><strong>{ verdict.unwrap_or_default() }</strong>{ " " }{ answer.unwrap_or_default() }</p>
                         } else if !task.inputs.is_empty() {
-                            <p class="bad">{ scene.say(Text::GuessChanged) }</p>
+                            <p class="bad">{ scene.translate(Text::GuessChanged) }</p>
                         }
                     </div>
                     if self.guess.is_some() && !self.is_seen {
-                        <button class="plain boxed" data-testid="guess-skip" onclick={scene.on(Command::Seek(at))}>{ scene.say(Text::GuessSkip) }</button>
+                        <button class="plain boxed" data-testid="guess-skip" onclick={scene.on(Command::Seek(at))}>{ scene.translate(Text::GuessSkip) }</button>
                     }
                 </div>
             </section>

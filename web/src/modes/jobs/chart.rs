@@ -66,14 +66,14 @@ pub(super) fn head(scene: &Scene, axis: Option<&Axis>) -> Html {
     // The formula stands below the names of the upper table; the lower one has it where the name is pointed at.
     let figure = |name: Text, formula: Text| {
         html! {
-            <th scope="col" class="figure">{ term(scene, name) }if axis.is_some() { <small>{ scene.say(formula) }</small> }</th>
+            <th scope="col" class="figure">{ term(scene, name) }if axis.is_some() { <small>{ scene.translate(formula) }</small> }</th>
         }
     };
     html! {
         <>
         <colgroup><col class="jobs-name" /><col /><col class="jobs-end" /><col class="jobs-time" /><col class="jobs-time" /><col class="jobs-time" /></colgroup>
         <thead class={classes!(axis.is_none().then_some("jobs-quiet"))}><tr>
-            <th scope="col"><span class="unseen">{ scene.say(Text::JobsJob) }</span></th>
+            <th scope="col"><span class="unseen">{ scene.translate(Text::JobsJob) }</span></th>
             <td class="jobs-axis">
                 if let Some(axis) = axis {
                     <svg width="100%" height="18" aria-hidden="true">
@@ -81,7 +81,7 @@ pub(super) fn head(scene: &Scene, axis: Option<&Axis>) -> Html {
                     </svg>
                 }
             </td>
-            <th scope="col" class="figure">{ scene.say(Text::JobsEnd) }</th>
+            <th scope="col" class="figure">{ scene.translate(Text::JobsEnd) }</th>
             { figure(Text::JobsWaiting, Text::JobsWaitingIs) }
             { figure(Text::JobsTurnaround, Text::JobsTurnaroundIs) }
             { figure(Text::JobsResponse, Text::JobsResponseIs) }
@@ -97,7 +97,7 @@ pub(super) fn formulas(scene: &Scene) -> Html {
         (Text::JobsTurnaround, Text::JobsTurnaroundIs),
         (Text::JobsResponse, Text::JobsResponseIs),
     ];
-    html! { <p class="jobs-formulas">{ for all.map(|(name, is)| html! { <span>{ format!("{} = {}", scene.say(name), scene.say(is)) }</span> }) }</p> }
+    html! { <p class="jobs-formulas">{ for all.map(|(name, is)| html! { <span>{ format!("{} = {}", scene.translate(name), scene.translate(is)) }</span> }) }</p> }
 }
 
 /// The chart of one discipline, with each job's times and their averages.
@@ -111,27 +111,27 @@ pub(super) fn chart(scene: &Scene, plan: &Plan, places: &[usize], schedule: &Sch
             <tr key={place} data-testid={format!("job-row-{place}")}>
                 <th scope="row" title={job.name.clone()}>{ &job.name }</th>
                 <td class="jobs-bars">{ bars(scene, plan, places, schedule, axis, place) }</td>
-                <td data-testid={format!("job-end-{place}")} data-label={scene.say(Text::JobsEnd)}>{ number(times.end.0) }</td>
-                <td class="main" data-label={scene.say(Text::JobsWaiting)}>{ figure(times.waiting) }</td>
-                <td data-label={scene.say(Text::JobsTurnaround)}>{ figure(times.turnaround) }
-                    if late { <small class="bad">{ scene.say(Text::JobsLate) }</small> }</td>
-                <td data-label={scene.say(Text::JobsResponse)}>{ figure(times.response) }</td>
+                <td data-testid={format!("job-end-{place}")} data-label={scene.translate(Text::JobsEnd)}>{ number(times.end.0) }</td>
+                <td class="main" data-label={scene.translate(Text::JobsWaiting)}>{ figure(times.waiting) }</td>
+                <td data-label={scene.translate(Text::JobsTurnaround)}>{ figure(times.turnaround) }
+                    if late { <small class="bad">{ scene.translate(Text::JobsLate) }</small> }</td>
+                <td data-label={scene.translate(Text::JobsResponse)}>{ figure(times.response) }</td>
             </tr>
         }
     };
     let mean = |of: fn(&Times) -> Duration| short(schedule.mean(of), 2);
     html! {
         <table class="jobs-table jobs-chart" data-testid="jobs-chart">
-            <caption><strong>{ scene.say(name) }</strong>
-                <span class="soft">{ scene.say(long) }{ if rule.is_empty() { String::new() } else { format!(" · {rule}") } }</span></caption>
+            <caption><strong>{ scene.translate(name) }</strong>
+                <span class="soft">{ scene.translate(long) }{ if rule.is_empty() { String::new() } else { format!(" · {rule}") } }</span></caption>
             { head(scene, Some(axis)) }
             <tbody>{ for schedule.times.iter().enumerate().map(row) }</tbody>
             <tfoot><tr>
-                <th scope="row">{ scene.say(Text::JobsAverage) }</th>
+                <th scope="row">{ scene.translate(Text::JobsAverage) }</th>
                 <td class="jobs-sum" colspan="2">{ sum(schedule) }</td>
-                <td class="main" data-testid="jobs-waiting" data-label={scene.say(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
-                <td data-label={scene.say(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
-                <td data-label={scene.say(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
+                <td class="main" data-testid="jobs-waiting" data-label={scene.translate(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
+                <td data-label={scene.translate(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
+                <td data-label={scene.translate(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
             </tr></tfoot>
         </table>
     }

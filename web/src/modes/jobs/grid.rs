@@ -33,7 +33,7 @@ pub(super) fn grid(scene: &Scene, jobs: &Jobs) -> Html {
     let cell = |place: usize, column: Column, text: &str| {
         let wrong = faults.iter().find(|(row, other, _)| (*row, *other) == (place, column)).map(|(.., fault)| *fault);
         let said = wrong.map(|wrong| fault(scene.ui.lang, wrong));
-        let name = scene.fill(Text::JobsCell, &[scene.say(label(column)), &(place + 1).to_string()]);
+        let name = scene.fill(Text::JobsCell, &[scene.translate(label(column)), &(place + 1).to_string()]);
         let placeholder = (column == Column::Name).then(|| format!("P{}", place + 1));
         let oninput = when(&scene.emit, move |event: InputEvent| {
             let text = event.target_dyn_into::<HtmlInputElement>()?.value();
@@ -64,22 +64,22 @@ pub(super) fn grid(scene: &Scene, jobs: &Jobs) -> Html {
         }
     };
     let first = faults.first().map(|(place, column, wrong)| {
-        let place = scene.fill(Text::JobsCell, &[scene.say(label(*column)), &(place + 1).to_string()]);
+        let place = scene.fill(Text::JobsCell, &[scene.translate(label(*column)), &(place + 1).to_string()]);
         format!("{place}: {}", fault(scene.ui.lang, *wrong))
     });
     html! {
         <>
             <table class="jobs-grid">
                 <thead><tr>
-                    { for Column::ALL.map(|column| html! { <th key={column.place()} scope="col">{ scene.say(label(column)) }</th> }) }
+                    { for Column::ALL.map(|column| html! { <th key={column.place()} scope="col">{ scene.translate(label(column)) }</th> }) }
                     <td></td>
                 </tr></thead>
                 <tbody>{ for (0..rows).map(row) }</tbody>
             </table>
             <p class={classes!("jobs-hint", first.as_ref().map(|_| "bad"))} role="status" data-testid="jobs-hint">
-                { first.unwrap_or_else(|| scene.say(Text::JobsPasteHint).to_owned()) }
+                { first.unwrap_or_else(|| scene.translate(Text::JobsPasteHint).to_owned()) }
                 if !jobs.rows.is_empty() {
-                    <button class="link" data-testid="jobs-clear" onclick={scene.on(Command::Jobs(JobsRequest::Clear))}>{ scene.say(Text::JobsClear) }</button>
+                    <button class="link" data-testid="jobs-clear" onclick={scene.on(Command::Jobs(JobsRequest::Clear))}>{ scene.translate(Text::JobsClear) }</button>
                 }
             </p>
         </>
@@ -135,10 +135,10 @@ pub(super) fn rules(scene: &Scene, jobs: &Jobs, plan: &Plan) -> Html {
                 when(&scene.emit, move |event: Event| Some(Command::Jobs(request(browser::choice(&event)? == "1"))));
             html! {
                 <label class="jobs-rule">
-                    <span>{ scene.say(label) }</span>
+                    <span>{ scene.translate(label) }</span>
                     <select data-testid={name} {onchange}>
-                        <option value="0" selected={!second}>{ scene.say(options[0]) }</option>
-                        <option value="1" selected={second}>{ scene.say(options[1]) }</option>
+                        <option value="0" selected={!second}>{ scene.translate(options[0]) }</option>
+                        <option value="1" selected={second}>{ scene.translate(options[1]) }</option>
                     </select>
                 </label>
             }
@@ -146,9 +146,9 @@ pub(super) fn rules(scene: &Scene, jobs: &Jobs, plan: &Plan) -> Html {
     html! {
         <div class="jobs-rules">
             <label class="jobs-rule">
-                <span>{ scene.say(Text::JobsQuantum) }</span>
+                <span>{ scene.translate(Text::JobsQuantum) }</span>
                 <input type="text" inputmode="decimal" autocomplete="off" data-testid="jobs-quantum" aria-invalid={bad.to_string()}
-                    title={bad.then(|| scene.say(Text::JobsNoNumber))} value={jobs.quantum.clone()} oninput={quantum} />
+                    title={bad.then(|| scene.translate(Text::JobsNoNumber))} value={jobs.quantum.clone()} oninput={quantum} />
             </label>
             { chooser("jobs-ties", Text::JobsTies, [Text::JobsTiesBefore, Text::JobsTiesAfter], !jobs.rules.arrival_first,
                 |after| JobsRequest::ArrivalFirst(!after)) }
@@ -156,7 +156,7 @@ pub(super) fn rules(scene: &Scene, jobs: &Jobs, plan: &Plan) -> Html {
                 { chooser("jobs-larger", Text::JobsUrgent, [Text::JobsSmaller, Text::JobsLarger], jobs.rules.larger_first,
                     JobsRequest::LargerFirst) }
             }
-            <p class="soft">{ scene.say(Text::JobsEqual) }</p>
+            <p class="soft">{ scene.translate(Text::JobsEqual) }</p>
         </div>
     }
 }

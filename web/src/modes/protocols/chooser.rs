@@ -1,7 +1,7 @@
 //! The sheet on which protocols are chosen, and a rule of each can be broken.
 
 use crate::state::{Command, Scene};
-use crate::widgets::sheet::Leaf;
+use crate::widgets::dialog::Leaf;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::consensus::{BrokenRule, Consensus, ControlPolicy, MISTAKE, Plan, profile};
 use switchyard::policy::{Entry, Family as _, Value};
@@ -61,7 +61,7 @@ impl Component for Chooser {
         html! {
             <Leaf scene={scene.clone()} title={Text::Protocols} name="protocols-sheet">
                 <Stylesheet text={super::SHEET} />
-                <p>{ scene.say(Text::ProtocolsHint) }</p>
+                <p>{ scene.translate(Text::ProtocolsHint) }</p>
                 <ul class="protocol-list">{ for Consensus::TABLE.iter().filter_map(|entry| self.line(cx, entry)) }</ul>
                 <footer>
                     <button class="plain main" data-testid="run-protocols" disabled={!(1..=MOST).contains(&count)} onclick={run}>
@@ -84,8 +84,8 @@ impl Chooser {
             html! {
                 <li>
                     <label><input type="checkbox" data-testid={format!("break-{}", rule.key)} {checked} {onchange} />{ phrase(lang, rule.question) }</label>
-                    <button class="link" data-testid={format!("show-{}", rule.key)} onclick={scene.on(Command::Apply(rule.example.to_owned()))}>
-                        { scene.say(Text::ShowHarm) }</button>
+                    <button class="link" data-testid={format!("show-{}", rule.key)} onclick={scene.on(Command::OpenText(rule.example.to_owned()))}>
+                        { scene.translate(Text::ShowHarm) }</button>
                 </li>
             }
         };
@@ -97,7 +97,7 @@ impl Chooser {
                 </label>
                 if !rules.is_empty() {
                     <details>
-                        <summary data-testid={format!("rules-{key}")}>{ scene.say(Text::BreakRule) }if mistake.is_some() { { " ✓" } }</summary>
+                        <summary data-testid={format!("rules-{key}")}>{ scene.translate(Text::BreakRule) }if mistake.is_some() { { " ✓" } }</summary>
                         <ul>{ for (1..).zip(rules).map(rule) }</ul>
                     </details>
                 }

@@ -5,7 +5,7 @@ use crate::state::{Command, Scene};
 use switchyard::scenario::{Compare, Scenario};
 use switchyard::view::{ControlView, EntryView};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::layout::protocols::{self, Stretch};
+use switchyard_picture::layout::protocols::{self, Interval};
 use switchyard_picture::layout::ring::term_class;
 use switchyard_picture::numbers::decimal;
 use switchyard_picture::text::{Lang, Text};
@@ -35,7 +35,7 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
             </div>
             { failover(scene, lane) }
             if let Some(question) = mistake(&lane.view, lang) {
-                <p class="breach" data-testid="mistake"><b>{ scene.say(Text::RuleBroken) }</b>{ " " }{ question }</p>
+                <p class="breach" data-testid="mistake"><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>
             }
         </article>
     }
@@ -53,11 +53,11 @@ pub(super) fn alone(lane: &Frame, name: &str) -> Command {
 /// From the leader's fault to the next answer, on a scale that all lanes share.
 fn failover(scene: &Scene, lane: &Frame) -> Html {
     let (stretches, scale) = (protocols::failover(lane, scene.ui.lang), protocols::scale(&scene.frame.protocols));
-    let bar = |stretch: &Stretch| {
+    let bar = |stretch: &Interval| {
         let style = format!("width:{}%", decimal(stretch.length.0 as f64 / scale.0 as f64 * 100.0, 2));
         html! { <i class={format!("phase-{}", stretch.phase)} ~style={style}></i> }
     };
-    let said = |stretch: &Stretch| {
+    let said = |stretch: &Interval| {
         html! { <li><i class={format!("phase-{}", stretch.phase)}></i>{ stretch.name }{ " " }{ protocols::seconds(stretch.length.as_secs_f64()) }</li> }
     };
     html! {

@@ -16,12 +16,12 @@ fn line(scene: &Scene, question: &str) -> Html {
     let view = &scene.frame.view;
     let harm = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {
         let at = stamp(scene.frame.trace().get(seq)?.at);
-        let said = scene.fill(Text::BrokenAt, &[scene.say(promise_text(violation.invariant)), &at]);
-        Some(html! { <button class="link" data-testid="harm" onclick={scene.on(Command::Visit(seq))}>{ "✕ " }{ said }</button> })
+        let said = scene.fill(Text::BrokenAt, &[scene.translate(promise_text(violation.invariant)), &at]);
+        Some(html! { <button class="link" data-testid="harm" onclick={scene.on(Command::ExplainEvent(seq))}>{ "✕ " }{ said }</button> })
     });
     html! {
-        <aside class="broken-rule" data-testid="mistake" aria-label={scene.say(Text::RuleBroken)}>
-            <p><b>{ scene.say(Text::RuleBroken) }</b>{ " " }{ question }</p>{ harm }
+        <aside class="broken-rule" data-testid="mistake" aria-label={scene.translate(Text::RuleBroken)}>
+            <p><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>{ harm }
         </aside>
     }
 }

@@ -3,10 +3,10 @@
 //! Paths stand in a box of their own units and are stretched to the chart, so that a lane costs the page a handful of
 //! elements, however many bars it has.
 
-use super::Course;
+use super::SharedAxes;
 use std::fmt::Write;
 use switchyard::clock::Time;
-use switchyard::view::{Span, Stretch};
+use switchyard::view::{Span, TaskPhase};
 use switchyard_picture::layout::gantt::Window;
 use switchyard_picture::numbers::decimal;
 use switchyard_picture::race::LaneMoment;
@@ -62,11 +62,11 @@ impl Rows {
 
 /// Bars of what runs; I/O is left to the chart of one run.
 fn is_within(span: &Span, window: Window) -> bool {
-    span.stretch == Stretch::Run && window.shows(span)
+    span.stretch == TaskPhase::Run && window.shows(span)
 }
 
 /// The bars.
-pub(super) fn bars(lane: &LaneMoment, course: &Course) -> Html {
+pub(super) fn bars(lane: &LaneMoment, course: &SharedAxes) -> Html {
     let paths = paths(lane.session().spans(), course);
     let rows = course.rows.count();
     let height = (rows * ROW_PX).min(MOST_PX[course.rows.lanes.saturating_sub(2).min(4)]);
@@ -81,7 +81,7 @@ pub(super) fn bars(lane: &LaneMoment, course: &Course) -> Html {
 }
 
 /// By class, what has happened and what is only known.
-fn paths(spans: &[Span], course: &Course) -> Vec<String> {
+fn paths(spans: &[Span], course: &SharedAxes) -> Vec<String> {
     let mut paths = vec![String::new(); COLOURS * 2];
     for span in spans.iter().filter(|span| is_within(span, course.window)) {
         let Some(row) = course.rows.row(span) else { continue };
@@ -113,7 +113,7 @@ fn units(window: Window, at: Time) -> f64 {
 }
 
 /// How many wait, as far as it is known; all lanes on one scale.
-pub(super) fn queue(lane: &LaneMoment, course: &Course) -> Html {
+pub(super) fn queue(lane: &LaneMoment, course: &SharedAxes) -> Html {
     let series = &lane.view.metrics.series;
     let values: Vec<f64> = series.waiting.iter().map(|value| f64::from(*value)).collect();
     html! {
@@ -124,7 +124,7 @@ pub(super) fn queue(lane: &LaneMoment, course: &Course) -> Html {
 }
 
 /// A staircase over the values, closed along the ground.
-fn area(values: &[f64], width: u64, course: &Course) -> String {
+fn area(values: &[f64], width: u64, course: &SharedAxes) -> String {
     let mut path = String::new();
     for (place, value) in values.iter().enumerate() {
         let (from, to) = (place as u64 * width, ((place as u64 + 1) * width).min(course.now.0));
@@ -149,16 +149,16 @@ mod tests {
     use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
     use switchyard::view::Outcome;
 
-    fn course(tops: &[u32]) -> Course {
+    fn course(tops: &[u32]) -> SharedAxes {
         let window = Window { from: Time(0), to: Time(100) };
-        Course { window, now: Time(50), rows: Rows { lanes: 2, tops: tops.to_vec() }, deepest: 4.0 }
+        SharedAxes { window, now: Time(50), rows: Rows { lanes: 2, tops: tops.to_vec() }, deepest: 4.0 }
     }
 
     fn span(node: u16, lane: u16, start: u64, end: Option<u64>) -> Span {
         Span {
             node: NodeId(node),
             task: TaskId(0),
-            stretch: Stretch::Run,
+            stretch: TaskPhase::Run,
             class: ClassId(1),
             attempt: 1,
             start: Time(start),

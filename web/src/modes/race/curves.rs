@@ -23,7 +23,7 @@ pub(super) fn curves(scene: &Scene, curves: &Curves, high: f64) -> Html {
         <>
             <div class="curves">{ for MEASURES.map(|measure| chart(scene, curves, measure, high)) }</div>
             { for (0..curves.lanes.len()).filter_map(|lane| undone(scene, curves, lane)) }
-            <details class="numbers-table"><summary>{ scene.say(Text::SweepNumbers) }</summary>{ table(scene, curves) }</details>
+            <details class="numbers-table"><summary>{ scene.translate(Text::SweepNumbers) }</summary>{ table(scene, curves) }</details>
         </>
     }
 }
@@ -70,7 +70,7 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
     let told = describe_curves(scene, curves, measure, &crossings);
     html! {
         <figure class="curve" data-testid={format!("sweep-{}", measure.key())}>
-            <figcaption>{ scene.say(title(measure)) }</figcaption>
+            <figcaption>{ scene.translate(title(measure)) }</figcaption>
             <div class="curve-plot"><div class="curve-area">
                 { for (0..=2).map(|half| html! {
                     <span class="y-label" ~style={format!("top:{}%", half * 50)} aria-hidden="true">{ seconds(top * f64::from(2 - half) / 2.0) }</span>
@@ -93,7 +93,7 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
                 </div><div class="axis" aria-hidden="true">
                     { for loads(right).into_iter().map(|rho| html! { <span ~style={left(rho / right * 100.0)}>{ short(rho, 2) }</span> }) }
                 </div>
-                <p class="axis-name" aria-hidden="true">{ scene.say(Text::LoadAxis) }</p>
+                <p class="axis-name" aria-hidden="true">{ scene.translate(Text::LoadAxis) }</p>
             </div>
             <ul class="told" data-testid={format!("crossings-{}", measure.key())}>{ for told.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
         </figure>
@@ -147,7 +147,7 @@ fn describe_curves(scene: &Scene, curves: &Curves, measure: Measure, crossings: 
         let winner = curves.clear_winners(measure).into_iter().flatten().next();
         return match (winner.map(name), curves.are_clear(measure)) {
             (None, true) => Vec::new(),
-            (None, false) => vec![scene.say(Text::SweepNever).to_owned()],
+            (None, false) => vec![scene.translate(Text::SweepNever).to_owned()],
             (Some(winner), true) => vec![scene.fill(Text::SweepAlways, &[&winner])],
             (Some(winner), false) => vec![scene.fill(Text::SweepSometimes, &[&winner])],
         };
@@ -167,15 +167,15 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
         let barred = point.shortfalls().get(lane).is_some_and(Option::is_some);
         html! {
             <td class={classes!(best.then_some("best"), barred.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| seconds(estimate.mean)) }
-                if best { <span class="unseen">{ scene.say(Text::BestOfLanes) }</span> }
-                if barred { <span class="unseen">{ scene.say(Text::Barred) }</span> }</td>
+                if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
+                if barred { <span class="unseen">{ scene.translate(Text::Barred) }</span> }</td>
         }
     };
     html! {
         <div class="wide"><table>
             <thead>
                 <tr><th scope="col" rowspan="2">{ "ρ" }</th>
-                    { for MEASURES.map(|measure| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.say(title(measure)) }</th> }) }</tr>
+                    { for MEASURES.map(|measure| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(title(measure)) }</th> }) }</tr>
                 <tr>{ for MEASURES.iter().flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ letter(lane) }</span></th> }) }</tr>
             </thead>
             <tbody>

@@ -54,16 +54,16 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Wo
             <Stylesheet text={SHEET} />
             <p class="verdict" data-testid="race-verdict">
                 { for winners().map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }) }
-                { scene.say(verdict) }
+                { scene.translate(verdict) }
             </p>
             // The figures of the lanes say the same.
             <div class="frontier" data-testid="frontier" aria-hidden="true">
-                <small class="frontier-y"><span>{ seconds(tails[1]) }</span><span>{ scene.say(Text::P99) }</span><span>{ seconds(tails[0]) }</span></small>
+                <small class="frontier-y"><span>{ seconds(tails[1]) }</span><span>{ scene.translate(Text::P99) }</span><span>{ seconds(tails[0]) }</span></small>
                 <div>
                     <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path d={line} /></svg>
                     { for points.iter().enumerate().filter_map(dot) }
                 </div>
-                <small class="frontier-x"><span>{ short(bills[0], 3) }</span><span>{ scene.say(Text::ScalingBill) }</span><span>{ short(bills[1], 3) }</span></small>
+                <small class="frontier-x"><span>{ short(bills[0], 3) }</span><span>{ scene.translate(Text::ScalingBill) }</span><span>{ short(bills[1], 3) }</span></small>
             </div>
         </>
     })

@@ -1,6 +1,6 @@
 //! One lane: its policies to be chosen, its chart, and where it parts from the first.
 
-use super::{Course, bars};
+use super::{SharedAxes, bars};
 use crate::browser;
 use crate::inspector::policies::{Chooser, chosen};
 use crate::inspector::resilience::Form;
@@ -9,7 +9,7 @@ use crate::state::{Command, Scene, when};
 use crate::widgets::icons::icon;
 use crate::widgets::plot::left;
 use switchyard::clock::Time;
-use switchyard::race::{Doing, Move, Work};
+use switchyard::race::{Move, Work, WorkerAction};
 use switchyard::scenario::{Binding, Input};
 use switchyard::script::Role;
 use switchyard::trace::PolicyFamily;
@@ -48,13 +48,13 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
             { chooser(PolicyFamily::Queue, chosen(&policies.queue)) }
             { chooser(PolicyFamily::Balance, chosen(&policies.balance)) }
             <label class="field">
-                <span>{ scene.say(Text::BindingChoice) }</span>
+                <span>{ scene.translate(Text::BindingChoice) }</span>
                 <select data-testid={format!("{prefix}binding")} onchange={binding}>
-                    <option value="early" selected={!late}>{ scene.say(Text::BindingEarlyShort) }</option>
-                    <option value="late" selected={late}>{ scene.say(Text::BindingLateShort) }</option>
+                    <option value="early" selected={!late}>{ scene.translate(Text::BindingEarlyShort) }</option>
+                    <option value="late" selected={late}>{ scene.translate(Text::BindingLateShort) }</option>
                 </select>
             </label>
-            <details class="params"><summary>{ scene.say(Text::MorePolicies) }</summary>
+            <details class="params"><summary>{ scene.translate(Text::MorePolicies) }</summary>
                 if late { { chooser(PolicyFamily::Place, chosen(&policies.place)) } }
                 { chooser(PolicyFamily::Predict, chosen(&policies.predict)) }
             </details>
@@ -65,7 +65,7 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
             <span class={letter_class(place)} aria-hidden="true">{ letter(place) }</span>
             if resilience.is_some() || role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.sets.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ distinction(scene, place, choices) }</strong>
-                <details class="params"><summary>{ scene.say(Text::ChangePolicies) }</summary>
+                <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary>
                     { resilience.map(|view| Form { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some())) }
                     { scheduling }
                 </details>
@@ -73,7 +73,7 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
                 { scheduling }
             }
             if lacks_script {
-                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.on(Command::Lanes(LaneRequest::Script(place)))}>{ scene.say(Text::ScriptUse) }</button>
+                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.on(Command::Lanes(LaneRequest::Script(place)))}>{ scene.translate(Text::ScriptUse) }</button>
             }
             if may_go {
                 <button class="plain square racer-go" data-testid={format!("lane-{place}-remove")} title={remove.clone()} aria-label={remove}
@@ -89,7 +89,7 @@ pub(super) fn letter_class(place: usize) -> String {
 }
 
 /// What ran when, and how many wait. A click leads to its moment.
-pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &Course) -> Html {
+pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &SharedAxes) -> Html {
     let tally = &lane.view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
     let label = scene.fill(Text::LaneChart, &[&letter(place).to_string(), &counts[0], &counts[1], &counts[2]]);
@@ -135,15 +135,15 @@ pub(super) fn halted(scene: &Scene, place: usize, lane: &LaneMoment) -> Option<H
 pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneMoment]) -> Html {
     let (Some(first), Some(lane)) = (lanes.first(), lanes.get(place)) else { return html! {} };
     if place == 0 {
-        return html! { <p class="parted soft">{ scene.say(Text::FirstLane) }</p> };
+        return html! { <p class="parted soft">{ scene.translate(Text::FirstLane) }</p> };
     }
     let Some(parted) = lane.parted else {
-        return html! { <p class="parted soft" data-testid={format!("parted-{place}")}>{ scene.say(Text::NotParted) }</p> };
+        return html! { <p class="parted soft" data-testid={format!("parted-{place}")}>{ scene.translate(Text::NotParted) }</p> };
     };
     let words = |lane: &LaneMoment, one: Move| {
         let text = match one.doing {
-            Doing::Starts => Text::MoveStarts,
-            Doing::Stops => Text::MoveStops,
+            WorkerAction::Starts => Text::MoveStarts,
+            WorkerAction::Stops => Text::MoveStops,
         };
         scene.fill(text, &[&lane.session().task_name(one.task), &lane.session().node_name(one.node)])
     };
@@ -155,7 +155,7 @@ pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneMoment]) -> Html 
     };
     html! {
         <p class="parted" data-testid={format!("parted-{place}")}>
-            <button class="link" onclick={scene.on(Command::Seek(parted.at))} title={scene.say(Text::PartedHint)}>
+            <button class="link" onclick={scene.on(Command::Seek(parted.at))} title={scene.translate(Text::PartedHint)}>
                 { scene.fill(Text::PartedAt, &[&stamp(parted.at)]) }</button>
             <span>{ said }</span>
         </p>
@@ -171,6 +171,6 @@ fn distinction(scene: &Scene, place: usize, choices: &[Choice]) -> String {
     let mut names: Vec<_> =
         own.map(|input| name_of(scene.ui.lang, &input)).chain(choices[place].sets.iter().map(set)).collect();
     let is_scaled = choices[place].policies.script(Role::Autoscaler).is_some();
-    names.extend(is_scaled.then(|| scene.say(Text::ScriptYours).to_owned()));
-    if names.is_empty() { scene.say(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }
+    names.extend(is_scaled.then(|| scene.translate(Text::ScriptYours).to_owned()));
+    if names.is_empty() { scene.translate(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }
 }

@@ -99,8 +99,8 @@ pub(super) fn of_lane(scene: &Scene, place: usize, table: &[Line]) -> Html {
                         <dt>{ term(scene, line.label) }</dt>
                         <dd>
                             { line.values.get(place).copied().flatten().map_or("–".to_owned(), |value| shown(line.unit, value)) }
-                            if best { <span class="unseen">{ scene.say(Text::BestOfLanes) }</span> }
-                            if barred { <span class="unseen">{ scene.say(Text::Barred) }</span> }
+                            if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
+                            if barred { <span class="unseen">{ scene.translate(Text::Barred) }</span> }
                             if let Some(change) = change(line, place) { <small>{ change }</small> }
                         </dd>
                     </div>
@@ -191,7 +191,7 @@ pub(super) fn verdict(scene: &Scene, table: &[Line], shortfalls: &[Option<Work>]
         Some(mean) if mean.values.iter().all(Option::is_none) => (None, Text::VerdictNone),
         Some(mean) => (mean_verdict(scene, mean), Text::VerdictEven),
     };
-    verdict.or_else(|| undone_verdict(scene, shortfalls)).unwrap_or_else(|| html! { scene.say(otherwise) })
+    verdict.or_else(|| undone_verdict(scene, shortfalls)).unwrap_or_else(|| html! { scene.translate(otherwise) })
 }
 
 fn mean_verdict(scene: &Scene, mean: &Line) -> Option<Html> {

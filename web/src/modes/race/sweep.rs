@@ -7,7 +7,7 @@ use crate::state::{Command, Scene, when};
 use crate::widgets::draft::Draft;
 use switchyard::race::load;
 use switchyard_picture::numbers::{percent, short};
-use switchyard_picture::text::{Text, Told as _};
+use switchyard_picture::text::{Text, TranslateError as _};
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 
@@ -23,12 +23,12 @@ pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
         <div class="sweep">
             { plan(scene, race, problem.is_some()) }
             <p class="soft">{ match (&problem, &own) {
-                (Some(problem), _) => html! { <span class="bad" data-testid="sweep-problem">{ scene.ui.lang.told(problem) }</span> },
+                (Some(problem), _) => html! { <span class="bad" data-testid="sweep-problem">{ scene.ui.lang.translate_error(problem) }</span> },
                 (None, Ok(own)) => html! { { scene.fill(Text::SweepHint, &[&short(*own, 3)]) } },
                 _ => html! {},
             } }</p>
             if let Sweep::Failed(why) = &race.sweep {
-                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.fill(Text::SweepFailed, &[&scene.ui.lang.told(why)]) }</p>
+                <p class="bad" role="alert" data-testid="sweep-failed">{ scene.fill(Text::SweepFailed, &[&scene.ui.lang.translate_error(why)]) }</p>
             }
             if let Some(known) = race.sweep.curves() { { curves::curves(scene, known, race.plan.high) } }
         </div>
@@ -48,7 +48,7 @@ fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
             Some(Command::Sweep(SweepRequest::Plan(plan)))
         });
         html! {
-            <label class="field"><span>{ scene.say(label) }</span>
+            <label class="field"><span>{ scene.translate(label) }</span>
                 <Draft {value}><input type="number" inputmode="decimal" {step} data-testid={id} disabled={running} {onchange} /></Draft>
             </label>
         }
@@ -60,11 +60,11 @@ fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
             { number("sweep-points", Text::SweepPoints, plan.points.to_string(), "1", |plan, value| plan.points = value as usize) }
             { number("sweep-seeds", Text::SweepSeeds, plan.seeds.to_string(), "1", |plan, value| plan.seeds = (value as u32).clamp(1, 1_000)) }
             if let Sweep::Running(share, _) = &race.sweep {
-                <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.on(Command::Sweep(SweepRequest::Cancel))}>{ scene.say(Text::Cancel) }</button>
-                <div class="sweep-progress"><progress max="1" value={share.to_string()} aria-label={scene.say(Text::SweepProgress)} data-testid="sweep-progress"></progress>
+                <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.on(Command::Sweep(SweepRequest::Cancel))}>{ scene.translate(Text::Cancel) }</button>
+                <div class="sweep-progress"><progress max="1" value={share.to_string()} aria-label={scene.translate(Text::SweepProgress)} data-testid="sweep-progress"></progress>
                     <span class="number">{ percent(*share) }{ " %" }</span></div>
             } else {
-                <button class="plain main" data-testid="sweep-start" disabled={blocked} onclick={scene.on(Command::Sweep(SweepRequest::Start))}>{ scene.say(Text::SweepStart) }</button>
+                <button class="plain main" data-testid="sweep-start" disabled={blocked} onclick={scene.on(Command::Sweep(SweepRequest::Start))}>{ scene.translate(Text::SweepStart) }</button>
             }
         </div>
     }

@@ -99,12 +99,12 @@ impl Component for Code {
                 <div class="code-sheet">
                     <div class="code-lines" aria-hidden="true" translate="no">{ self.lines(cx.props()) }</div>
                     <textarea ref={self.area.clone()} id="script" data-testid="script" spellcheck="false" autocapitalize="off" autocomplete="off"
-                        autocorrect="off" aria-label={lang.say(Text::ScriptSource)} aria-describedby="script-fault script-keys"
+                        autocorrect="off" aria-label={lang.translate(Text::ScriptSource)} aria-describedby="script-fault script-keys"
                         aria-invalid={fault.is_some().to_string()} oninput={link.callback(|_| Msg::Input)} onkeydown={self.keys(cx)}
                         onclick={move |_| takes_tab.set(true)} {onblur} />
                 </div>
                 <div id="script-fault" role="status">{ fault.as_ref().map(|fault| self.fault(cx, fault)) }</div>
-                <p id="script-keys" class="code-keys">{ lang.say(Text::ScriptKeys) }</p>
+                <p id="script-keys" class="code-keys">{ lang.translate(Text::ScriptKeys) }</p>
             </div>
         }
     }
@@ -163,7 +163,7 @@ impl Code {
             <div class="code-fault">
                 <p data-testid="script-fault">{ said }</p>
                 if edit::fix(&self.text, fault).is_some() {
-                    <button class="plain main" data-testid="script-fix" onclick={cx.link().callback(|_| Msg::Fix)}>{ lang.say(Text::ScriptFix) }</button>
+                    <button class="plain main" data-testid="script-fix" onclick={cx.link().callback(|_| Msg::Fix)}>{ lang.translate(Text::ScriptFix) }</button>
                 }
             </div>
         }

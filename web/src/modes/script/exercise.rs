@@ -86,23 +86,23 @@ impl Component for Tests {
         let Props { scene, task, script } = cx.props();
         let (file, tag) = (task.assignment.file(), scene.ui.lang.tag());
         let title = match task.assignment.coding().map_or(0, |coding| coding.seeds().len()) {
-            1 => scene.say(Text::CodeTestsOnce).to_owned(),
+            1 => scene.translate(Text::CodeTestsOnce).to_owned(),
             seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
         };
         // Leaving the editor at the press would clear the results, and move the button from under the click.
         let onmousedown = |event: yew::MouseEvent| event.prevent_default();
         let label = if self.asked.is_some() { Text::CodeRunning } else { Text::CodeRun };
         html! {
-            <section class="desk-result code-tests" data-testid="exercise" aria-label={scene.say(Text::TaskTitle)}>
+            <section class="desk-result code-tests" data-testid="exercise" aria-label={scene.translate(Text::TaskTitle)}>
                 <header>
                     <h3>{ title }</h3>
                     <button class="plain main" id="run-tests" data-testid="run-tests" {onmousedown} aria-disabled={script.is_none().to_string()}
-                        onclick={cx.link().callback(|_| Msg::Ask)}>{ scene.say(label) }</button>
+                        onclick={cx.link().callback(|_| Msg::Ask)}>{ scene.translate(label) }</button>
                 </header>
                 <ol class="goals">{ for file.tests.iter().enumerate().map(|(place, test)| line(scene, test, self.judged.get(place))) }</ol>
                 <div role="status" data-testid="tests-result">{ script.as_ref().map(|script| self.result(scene, script)) }</div>
                 <div class="hints">
-                    { for file.hints.iter().map(|hint| html! { <details><summary>{ scene.say(Text::TaskHint) }</summary><p>{ hint.say(tag) }</p></details> }) }
+                    { for file.hints.iter().map(|hint| html! { <details><summary>{ scene.translate(Text::TaskHint) }</summary><p>{ hint.say(tag) }</p></details> }) }
                 </div>
             </section>
         }
@@ -128,13 +128,17 @@ impl Tests {
                     Some(written) => JsFuture::from(written).await.is_ok(),
                     None => false,
                 };
-                emit.emit(Command::Tell(lang.say(if is_copied { Text::QuoteCopied } else { Text::QuoteNotCopied })));
+                emit.emit(Command::ShowNote(lang.translate(if is_copied {
+                    Text::QuoteCopied
+                } else {
+                    Text::QuoteNotCopied
+                })));
             });
         };
         html! {
             <div class="solved">
-                <p><strong>{ scene.say(Text::CodeSolved) }</strong></p>
-                <button class="plain boxed" data-testid="copy-script" onclick={copy}>{ scene.say(Text::CodeCopy) }</button>
+                <p><strong>{ scene.translate(Text::CodeSolved) }</strong></p>
+                <button class="plain boxed" data-testid="copy-script" onclick={copy}>{ scene.translate(Text::CodeCopy) }</button>
                 { scene.ui.writing.as_ref().map(|writing| super::download(scene, writing)) }
             </div>
         }
@@ -150,7 +154,7 @@ fn line(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
     let words = test.said(scene.ui.lang.tag());
     html! {
         <li {class} data-testid="goal" data-mark={class}>
-            <span class="unseen">{ scene.say(said) }{ ": " }</span>{ words }
+            <span class="unseen">{ scene.translate(said) }{ ": " }</span>{ words }
             if let Some(judged) = judged {
                 { " " }<span class="soft">{ judgement(scene.ui.lang, judged) }</span>
                 if !judged.passed {
@@ -166,5 +170,5 @@ fn line(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
 pub fn start_over(scene: &Scene) -> Html {
     let Some(coding) = scene.ui.task.as_ref().and_then(|task| task.assignment.coding()) else { return html! {} };
     let onclick = scene.on(Command::Script(ScriptRequest::Try(coding.start().source().into())));
-    html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.say(Text::TaskAgain) }</button> }
+    html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.translate(Text::TaskAgain) }</button> }
 }

@@ -51,20 +51,21 @@ pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
         let value = values.iter().find(|(own, _)| *own == name.name).map(|(_, value)| value.clone());
         row(name.name, name_help(scene.ui.lang, &name), value)
     });
-    let declared = sliders.iter().map(|it| row(&it.name, scene.say(Text::ScriptSlider), Some(short(it.value, 4))));
+    let declared =
+        sliders.iter().map(|it| row(&it.name, scene.translate(Text::ScriptSlider), Some(short(it.value, 4))));
     let optional = role.functions().iter().filter_map(|(name, arguments)| {
         let help = OPTIONAL.iter().find(|(known, _)| known == name)?.1;
-        Some(row(&format!("fn {name}({})", arguments.join(", ")), scene.say(help), None))
+        Some(row(&format!("fn {name}({})", arguments.join(", ")), scene.translate(help), None))
     });
     html! {
-        <section class="desk-names" data-testid="script-names" aria-label={scene.say(Text::ScriptNames)} tabindex="0">
+        <section class="desk-names" data-testid="script-names" aria-label={scene.translate(Text::ScriptNames)} tabindex="0">
             <table>
                 <thead><tr>
-                    <th scope="col">{ scene.say(Text::ScriptNames) }</th>
-                    <th scope="col"><span class="unseen">{ scene.say(Text::ScriptMeaning) }</span></th>
-                    <th scope="col">{ scene.say(Text::ScriptNow) }</th>
+                    <th scope="col">{ scene.translate(Text::ScriptNames) }</th>
+                    <th scope="col"><span class="unseen">{ scene.translate(Text::ScriptMeaning) }</span></th>
+                    <th scope="col">{ scene.translate(Text::ScriptNow) }</th>
                 </tr></thead>
-                <tbody>{ for declared.chain(given).chain(optional) }{ row("const a = param(5, 0, 9);", scene.say(Text::ScriptParam), None) }</tbody>
+                <tbody>{ for declared.chain(given).chain(optional) }{ row("const a = param(5, 0, 9);", scene.translate(Text::ScriptParam), None) }</tbody>
             </table>
         </section>
     }

@@ -7,7 +7,7 @@ use gloo_timers::callback::Timeout;
 use switchyard::clock::Time;
 use switchyard::script::Role;
 use switchyard_picture::numbers::{decimal, short};
-use switchyard_picture::script::rivals::{Bar, Measure, Outcome, Rivals, Row, Who, measures};
+use switchyard_picture::script::rivals::{Bar, Measure, Outcome, Rivals, Row, ScheduleAuthor, measures};
 use switchyard_picture::script::verdict::shown;
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, Properties, classes, html};
@@ -55,10 +55,10 @@ impl Component for Comparison {
         let scene = &cx.props().scene;
         let verdict = self.rivals.as_ref().and_then(|rivals| rivals.verdict(scene.ui.lang));
         html! {
-            <section class="desk-result rivals" data-testid="rivals" aria-label={scene.say(Text::RivalTitle)}>
+            <section class="desk-result rivals" data-testid="rivals" aria-label={scene.translate(Text::RivalTitle)}>
                 <header>
-                    <p role="status" data-testid="rivals-verdict">{ verdict.as_deref().unwrap_or(scene.say(Text::RivalWorking)) }</p>
-                    <button class="plain boxed" data-testid="rivals-race" onclick={scene.on(Command::Race(true))}>{ icon("race") }{ scene.say(Text::RivalRace) }</button>
+                    <p role="status" data-testid="rivals-verdict">{ verdict.as_deref().unwrap_or(scene.translate(Text::RivalWorking)) }</p>
+                    <button class="plain boxed" data-testid="rivals-race" onclick={scene.on(Command::Race(true))}>{ icon("race") }{ scene.translate(Text::RivalRace) }</button>
                 </header>
                 { self.rivals.as_ref().map(|rivals| table(scene, rivals)) }
             </section>
@@ -90,7 +90,7 @@ fn table(scene: &Scene, rivals: &Rivals) -> Html {
     let line = |(place, row): (usize, &Row)| {
         let note = match rivals.shortfall(row) {
             Some(work) => Some(scene.fill(Text::RivalShort, &[&short(work.undone, 0)])),
-            None => (row.who == Who::Optimum).then(|| scene.say(Text::RivalOptimumNote).to_owned()),
+            None => (row.who == ScheduleAuthor::Optimum).then(|| scene.translate(Text::RivalOptimumNote).to_owned()),
         };
         let cell = |(column, measure): (usize, &Measure)| {
             let is_best = rivals.is_best(row, column);
@@ -98,12 +98,12 @@ fn table(scene: &Scene, rivals: &Rivals) -> Html {
             html! {
                 <td class={classes!("rival-value", is_best.then_some("good"))} data-testid={format!("rival-{place}-{column}")}>
                     { row.value(column).map_or_else(|| lacking.to_owned(), |value| shown(measure, value)) }
-                    if is_best { <span class="unseen">{ scene.say(Text::BestOfLanes) }</span> }
+                    if is_best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
                 </td>
             }
         };
         html! {
-            <tr class={classes!((row.who == Who::Own).then_some("own"))}>
+            <tr class={classes!((row.who == ScheduleAuthor::Own).then_some("own"))}>
                 <th scope="row">{ row.who.name(rivals.role, scene.ui.lang) }if let Some(note) = note { { " " }<small>{ note }</small> }</th>
                 if let Some(end) = end { <td class="rival-order">{ strip(bars(row), end) }</td> }
                 { for measures(rivals.role).iter().enumerate().map(cell) }
@@ -113,9 +113,9 @@ fn table(scene: &Scene, rivals: &Rivals) -> Html {
     html! {
         <table>
             <thead><tr>
-                <th scope="col">{ scene.say(Text::RivalWhole) }</th>
-                if end.is_some() { <th scope="col" class="rival-order">{ scene.say(Text::RivalOrder) }</th> }
-                { for measures(rivals.role).iter().map(|it| html! { <th scope="col" class="rival-value">{ scene.say(it.label) }</th> }) }
+                <th scope="col">{ scene.translate(Text::RivalWhole) }</th>
+                if end.is_some() { <th scope="col" class="rival-order">{ scene.translate(Text::RivalOrder) }</th> }
+                { for measures(rivals.role).iter().map(|it| html! { <th scope="col" class="rival-value">{ scene.translate(it.label) }</th> }) }
             </tr></thead>
             <tbody>{ for rivals.rows.iter().enumerate().map(line) }</tbody>
         </table>

@@ -1,6 +1,6 @@
 //! The bars: where each stands, and the elements that draw them. A bar that leaves gives its element to one that comes.
 
-use switchyard::view::{Outcome, Span, Stretch};
+use switchyard::view::{Outcome, Span, TaskPhase};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::layout::gantt::{Row, Window};
 use switchyard_picture::numbers::decimal;
@@ -68,7 +68,7 @@ pub(super) fn names(frame: &Frame, drawn: &[Bar], width: f64) -> Vec<Html> {
         let future = bar.right - bar.now > bar.now - bar.left;
         let [left, right] = if future { [bar.now, bar.right] } else { [bar.left, bar.now] };
         let room = (right - left) / 100.0 * width - 6.0;
-        let full = bar.span.stretch == Stretch::Run && bar.span.outcome != Outcome::Lost;
+        let full = bar.span.stretch == TaskPhase::Run && bar.span.outcome != Outcome::Lost;
         // The shortest name is wider than this.
         let name = (full && bar.height >= NAMED && room > NAME).then(|| frame.task_name(bar.span.task))?;
         (width_of(&name, NAME) <= room).then(|| {
@@ -85,7 +85,7 @@ pub(super) fn names(frame: &Frame, drawn: &[Bar], width: f64) -> Vec<Html> {
 fn look(span: &Span, future: bool) -> String {
     let outcome = match span.outcome {
         Outcome::Lost => " lost-bar",
-        _ if span.stretch == Stretch::Io => " io-bar",
+        _ if span.stretch == TaskPhase::Io => " io-bar",
         Outcome::Preempted | Outcome::Blocked => " cut-bar",
         Outcome::Running | Outcome::Finished => "",
     };

@@ -51,7 +51,7 @@ impl Boxes {
     pub fn draw(&self, props: &Props) -> Html {
         let aim = props.chosen.unwrap_or(0);
         html! {
-            <div class="graph-picture" role="group" aria-label={props.lang.say(text::Text::GraphHint)}>
+            <div class="graph-picture" role="group" aria-label={props.lang.translate(text::Text::GraphHint)}>
                 <svg width={self.layers.width.to_string()} height={self.layers.height.to_string()}>
                     { for [(false, false), (false, true), (true, false), (true, true)].map(|kind| self.ties(props, kind)) }
                     { for (0..props.marks.len()).map(|place| self.vertex(props, place, aim)) }

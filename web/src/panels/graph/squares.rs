@@ -2,7 +2,7 @@
 //! for several tasks of a level, and shows one that runs, or else the one that is least far.
 
 use super::{Mark, Props, State, room};
-use crate::state::{Command, Subject};
+use crate::state::{Command, Selected};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard::view::VertexView;
@@ -92,7 +92,7 @@ impl Squares {
         html! {
             <div class="graph-picture">
                 <svg width={self.width.to_string()} height={self.height.to_string()} role="img" {onclick}
-                    aria-label={props.lang.say(Text::GraphSquares)} data-testid="graph-squares">
+                    aria-label={props.lang.translate(Text::GraphSquares)} data-testid="graph-squares">
                     { for self.paths(props).into_iter().map(|((state, class), data)| html! {
                         <path class={classes!("squares", state.shown().0, format!("c-{class}"))} d={data} />
                     }) }
@@ -144,13 +144,13 @@ fn running(props: &Props) -> Html {
     let more = all().count().saturating_sub(NAMED);
     let button = |(place, mark): (usize, &Mark)| {
         let task = mark.task?;
-        let onclick = props.emit.reform(move |_| Command::Look(Subject::Task(task)));
+        let onclick = props.emit.reform(move |_| Command::Select(Selected::Task(task)));
         let node = props.node(mark).unwrap_or_default().to_owned();
         let name = props.plan.vertices[place].name.clone();
         Some(html! { <li key={place}><button {onclick} class="pod">{ name }<small>{ node }</small></button></li> })
     };
     html! {
-        <ul class="graph-running" aria-label={props.lang.say(Text::GraphRuns)}>
+        <ul class="graph-running" aria-label={props.lang.translate(Text::GraphRuns)}>
             { for all().take(NAMED).filter_map(button) }
             if more > 0 { <li class="soft">{ props.lang.fill(Text::AndMore, &[&more.to_string()]) }</li> }
         </ul>

@@ -2,14 +2,14 @@
 //!
 //! Strokes of one look are one path, so that a thousand messages are a few calls.
 
-use crate::widgets::ink::Ink;
+use crate::widgets::colour::Colours;
 use std::collections::BTreeMap;
 use switchyard::causality::Cone;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, Seq, TaskId};
 use switchyard::trace::{MessageKind, Trace};
-use switchyard_picture::layout::space_time::backdrop::{Stretch, What, term_of};
+use switchyard_picture::layout::space_time::backdrop::{Interval, LaneState, term_of};
 use switchyard_picture::layout::space_time::marks::{Dot, Line, Marks, Weight};
 use switchyard_picture::layout::space_time::plan::{Rows, Window};
 use switchyard_picture::ticks;
@@ -28,7 +28,7 @@ pub struct Picture<'a> {
     pub known: Time,
     pub rows: &'a Rows,
     pub marks: &'a Marks,
-    pub stretches: &'a [Stretch],
+    pub stretches: &'a [Interval],
     pub trace: &'a Trace,
     /// Classes by task.
     pub classes: &'a [ClassId],
@@ -49,7 +49,7 @@ pub struct Canvas {
 }
 
 /// How a line is drawn: its colour, its width in quarters of a pixel, its opacity in percent, and whether it is dashed.
-type Look<'a> = (&'a str, u8, u8, bool);
+type Style<'a> = (&'a str, u8, u8, bool);
 
 impl Canvas {
     /// The canvas, as sharp as the screen is.
@@ -82,7 +82,7 @@ impl Canvas {
     }
 
     /// Paints all of it.
-    pub fn paint(&self, ink: &Ink, picture: &Picture) {
+    pub fn paint(&self, colours: &Colours, picture: &Picture) {
         let pen = &self.context;
         // Where there is room for another part of the page only, there is nothing to paint on.
         if self.width < 40.0 {
@@ -90,26 +90,26 @@ impl Canvas {
         }
         pen.set_global_alpha(1.0);
         pen.clear_rect(0.0, 0.0, self.width, self.height);
-        self.ground(ink, picture);
+        self.ground(colours, picture);
         for stretch in picture.stretches {
-            self.stretch(ink, picture, stretch);
+            self.stretch(colours, picture, stretch);
         }
         if let Some(cone) = picture.cone {
-            self.cone(ink, picture, cone);
+            self.cone(colours, picture, cone);
         }
-        self.lines(ink, picture);
+        self.lines(colours, picture);
         for dot in &picture.marks.dots {
-            self.dot(ink, picture, dot);
+            self.dot(colours, picture, dot);
         }
-        self.present(ink, picture);
-        self.thread(ink, picture);
+        self.present(colours, picture);
+        self.thread(colours, picture);
     }
 
     /// The time axis, and the lanes under it.
-    fn ground(&self, ink: &Ink, picture: &Picture) {
+    fn ground(&self, colours: &Colours, picture: &Picture) {
         let (pen, lane) = (&self.context, self.lane(picture.rows));
         if let Some(row) = picture.row {
-            self.fill(&ink.accent, 0.09);
+            self.fill(&colours.accent, 0.09);
             pen.fill_rect(0.0, AXIS + row as f64 * lane, self.width, lane);
         }
         let labels = ticks::times(picture.window.from, picture.window.to(), (self.width / 110.0).max(2.0) as u64);
@@ -124,9 +124,9 @@ impl Canvas {
             pen.move_to(x, AXIS);
             pen.line_to(x, self.height);
         }
-        self.stroke((&ink.line, 4, 100, false));
-        self.fill(&ink.soft, 1.0);
-        pen.set_font(&format!("11px {}", ink.face));
+        self.stroke((&colours.line, 4, 100, false));
+        self.fill(&colours.soft, 1.0);
+        pen.set_font(&format!("11px {}", colours.face));
         pen.set_text_align("center");
         pen.set_text_baseline("middle");
         for (at, label) in &labels {
@@ -136,7 +136,7 @@ impl Canvas {
         }
     }
 
-    fn stretch(&self, ink: &Ink, picture: &Picture, stretch: &Stretch) {
+    fn stretch(&self, colours: &Colours, picture: &Picture, stretch: &Interval) {
         let pen = &self.context;
         let left = self.x(&picture.window, stretch.from).max(-4.0);
         // What has no end yet goes on as far as anything is known.
@@ -148,36 +148,36 @@ impl Canvas {
         let (lane, y) = (self.lane(picture.rows), self.y(picture.rows, stretch.row));
         let bar = |part: f64| pen.fill_rect(left, y - lane * part / 2.0, (right - left).max(1.0), lane * part);
         match stretch.what {
-            What::Role(term, Role::Leader) => {
-                self.fill(ink.term(term - 1), 0.34);
+            LaneState::Role(term, Role::Leader) => {
+                self.fill(colours.term(term - 1), 0.34);
                 bar(0.78);
             }
-            What::Role(term, Role::Candidate | Role::PreCandidate) => {
+            LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
                 // Striped, as in the panel of terms.
-                self.fill(ink.term(term.saturating_sub(1)), 0.5);
+                self.fill(colours.term(term.saturating_sub(1)), 0.5);
                 let mut x = left;
                 while x < right {
                     pen.fill_rect(x, y - lane * 0.39, 3.0_f64.min(right - x), lane * 0.78);
                     x += 6.0;
                 }
             }
-            What::Role(_, Role::Follower) => {}
-            What::Down => {
-                self.fill(&ink.panel, 1.0);
+            LaneState::Role(_, Role::Follower) => {}
+            LaneState::Down => {
+                self.fill(&colours.panel, 1.0);
                 pen.fill_rect(left, y - 1.5, right - left, 3.0);
                 self.path([(left, y, right, y)]);
-                self.stroke((&ink.bad, 5, 80, true));
+                self.stroke((&colours.bad, 5, 80, true));
             }
-            What::Run(class, task) => {
+            LaneState::Run(class, task) => {
                 let chosen = picture.task == Some(task);
-                self.fill(ink.class(class.0), if chosen { 0.85 } else { 0.3 });
+                self.fill(colours.class(class.0), if chosen { 0.85 } else { 0.3 });
                 bar(if chosen { 0.62 } else { 0.46 });
             }
         }
     }
 
     /// The causal past and future as a light cone: on each lane everything up to a point, and everything from one on.
-    fn cone(&self, ink: &Ink, picture: &Picture, cone: &Cone) {
+    fn cone(&self, colours: &Colours, picture: &Picture, cone: &Cone) {
         let lane = self.lane(picture.rows);
         let mut past = BTreeMap::new();
         let mut future = BTreeMap::new();
@@ -188,27 +188,27 @@ impl Canvas {
         for (row, at) in cone.future.iter().filter_map(|(site, seq)| Some((picture.rows.of_site(*site)?, at(seq)?))) {
             future.entry(row).and_modify(|first: &mut Time| *first = at.min(*first)).or_insert(at);
         }
-        self.fill(&ink.accent, 0.15);
+        self.fill(&colours.accent, 0.15);
         for (row, at) in past {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
             self.context.fill_rect(0.0, AXIS + row as f64 * lane, x, lane);
         }
-        self.fill(ink.class(1), 0.17);
+        self.fill(colours.class(1), 0.17);
         for (row, at) in future {
             let x = self.x(&picture.window, at).min(self.width).max(0.0);
             self.context.fill_rect(x, AXIS + row as f64 * lane, self.width - x, lane);
         }
     }
 
-    fn lines(&self, ink: &Ink, picture: &Picture) {
-        let mut looks: BTreeMap<Look, Vec<[f64; 4]>> = BTreeMap::new();
+    fn lines(&self, colours: &Colours, picture: &Picture) {
+        let mut looks: BTreeMap<Style, Vec<[f64; 4]>> = BTreeMap::new();
         let mut crosses = Vec::new();
         for line in &picture.marks.lines {
             let ends = self.ends(picture, line);
             if line.lost {
                 crosses.push((ends[2], ends[3]));
             }
-            looks.entry(self.look(ink, picture, line)).or_default().push(ends);
+            looks.entry(self.look(colours, picture, line)).or_default().push(ends);
         }
         for (look, ends) in looks {
             self.path(ends.into_iter().map(|[x1, y1, x2, y2]| (x1, y1, x2, y2)));
@@ -220,7 +220,7 @@ impl Canvas {
                 .iter()
                 .flat_map(|(x, y)| [(x - arm, y - arm, x + arm, y + arm), (x - arm, y + arm, x + arm, y - arm)]),
         );
-        self.stroke((&ink.bad, 8, 100, false));
+        self.stroke((&colours.bad, 8, 100, false));
     }
 
     /// Where a line begins and ends: one that is lost ends three quarters of the way, where its cross stands.
@@ -231,28 +231,29 @@ impl Canvas {
         [x1, y1, x1 + (x2 - x1) * part, y1 + (y2 - y1) * part]
     }
 
-    fn look<'a>(&self, ink: &'a Ink, picture: &Picture, line: &Line) -> Look<'a> {
+    fn look<'a>(&self, colours: &'a Colours, picture: &Picture, line: &Line) -> Style<'a> {
         if let Some(cone) = picture.cone {
             let event = |seq: Seq| picture.trace.get(seq);
             let arrived = line.end.filter(|_| !line.lost);
             let in_past = arrived.and_then(event).is_some_and(|end| cone.has_past(end));
             let in_future = event(line.sent).is_some_and(|sent| cone.has_future(sent, picture.trace));
             return match (in_past, in_future) {
-                (true, _) => (&ink.accent, 6, 90, false),
-                (_, true) => (ink.class(1), 6, 90, line.lost),
-                _ => (&ink.soft, 3, 14, line.lost),
+                (true, _) => (&colours.accent, 6, 90, false),
+                (_, true) => (colours.class(1), 6, 90, line.lost),
+                _ => (&colours.soft, 3, 14, line.lost),
             };
         }
         let chosen = picture.task.is_some() && line.task == picture.task;
         let faded = picture.task.is_some() && !chosen;
         let (colour, width, opacity) = match line.what {
             MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Ack | MessageKind::AppendReply => {
-                (ink.soft.as_str(), 3, 34)
+                (colours.soft.as_str(), 3, 34)
             }
             _ => match line.task.and_then(|task| picture.classes.get(task.index())) {
-                Some(class) => (ink.class(class.0), 5, 85),
+                Some(class) => (colours.class(class.0), 5, 85),
                 None => (
-                    term_of(picture.stretches, line).map_or(ink.soft.as_str(), |term| ink.term(term.saturating_sub(1))),
+                    term_of(picture.stretches, line)
+                        .map_or(colours.soft.as_str(), |term| colours.term(term.saturating_sub(1))),
                     5,
                     75,
                 ),
@@ -265,7 +266,7 @@ impl Canvas {
         }
     }
 
-    fn dot(&self, ink: &Ink, picture: &Picture, dot: &Dot) {
+    fn dot(&self, colours: &Colours, picture: &Picture, dot: &Dot) {
         let pen = &self.context;
         let (x, y) = (self.x(&picture.window, dot.at), self.y(picture.rows, dot.row));
         let class = dot.task.and_then(|task| picture.classes.get(task.index()));
@@ -285,15 +286,15 @@ impl Canvas {
         let strength = if faded { 0.22 } else { 1.0 };
         match dot.weight {
             Weight::Light => {
-                self.fill(&ink.soft, 0.5 * strength);
+                self.fill(&colours.soft, 0.5 * strength);
                 disc(1.3);
             }
             Weight::Plain => {
-                self.fill(class.map_or(&ink.ink, |class| ink.class(class.0)), strength);
+                self.fill(class.map_or(&colours.text, |class| colours.class(class.0)), strength);
                 disc(2.5);
             }
             Weight::Crown => {
-                self.fill(&ink.ink, strength);
+                self.fill(&colours.text, strength);
                 pen.begin_path();
                 for (place, (dx, dy)) in
                     [(-6.0, 4.0), (-7.0, -4.0), (-3.0, 0.0), (0.0, -6.0), (3.0, 0.0), (7.0, -4.0), (6.0, 4.0)]
@@ -308,47 +309,47 @@ impl Canvas {
             Weight::Fault => {
                 let arm = 4.5;
                 self.path([(x - arm, y - arm, x + arm, y + arm), (x - arm, y + arm, x + arm, y - arm)]);
-                self.stroke((&ink.bad, 11, (strength * 100.0) as u8, false));
+                self.stroke((&colours.bad, 11, (strength * 100.0) as u8, false));
             }
             Weight::Back => {
                 self.path([(x, y - 5.0, x, y + 5.0)]);
-                self.stroke((&ink.good, 11, (strength * 100.0) as u8, false));
+                self.stroke((&colours.good, 11, (strength * 100.0) as u8, false));
             }
         }
     }
 
     /// What is only known to come is paler, and a line stands where it is now.
-    fn present(&self, ink: &Ink, picture: &Picture) {
+    fn present(&self, colours: &Colours, picture: &Picture) {
         let (x, height) = (self.x(&picture.window, picture.now), self.height - AXIS);
         if x < self.width {
-            self.fill(&ink.panel, 0.55);
+            self.fill(&colours.panel, 0.55);
             self.context.fill_rect(x, AXIS, self.width - x, height);
         }
-        self.fill(&ink.accent, 1.0);
+        self.fill(&colours.accent, 1.0);
         self.context.fill_rect(x - 1.0, AXIS, 2.0, height);
     }
 
     /// The thread of causes, ring by ring, and the event that was picked.
-    fn thread(&self, ink: &Ink, picture: &Picture) {
+    fn thread(&self, colours: &Colours, picture: &Picture) {
         let place = |seq: Seq| {
             let event = picture.trace.get(seq)?;
             Some((self.x(&picture.window, event.at), self.y(picture.rows, picture.rows.of_site(event.site)?)))
         };
         let points: Vec<_> = picture.thread.iter().filter_map(|seq| place(*seq)).collect();
         self.path(points.windows(2).map(|pair| (pair[0].0, pair[0].1, pair[1].0, pair[1].1)));
-        self.stroke((&ink.ink, 6, 85, false));
-        let ring = |(x, y): (f64, f64), radius: f64, look: Look| {
+        self.stroke((&colours.text, 6, 85, false));
+        let ring = |(x, y): (f64, f64), radius: f64, look: Style| {
             self.context.begin_path();
             // As above.
             let _ = self.context.arc(x, y, radius, 0.0, TURN);
             self.stroke(look);
         };
-        points.iter().skip(1).for_each(|point| ring(*point, 3.5, (&ink.ink, 6, 85, false)));
+        points.iter().skip(1).for_each(|point| ring(*point, 3.5, (&colours.text, 6, 85, false)));
         if let Some(point) = picture.cone.and_then(|cone| place(cone.of)) {
-            ring(point, 6.0, (&ink.ink, 8, 100, false));
+            ring(point, 6.0, (&colours.text, 8, 100, false));
         }
         if let Some(point) = picture.picked.and_then(place) {
-            ring(point, 7.0, (&ink.accent, 9, 100, false));
+            ring(point, 7.0, (&colours.accent, 9, 100, false));
         }
     }
 
@@ -360,7 +361,7 @@ impl Canvas {
         }
     }
 
-    fn stroke(&self, (colour, width, opacity, dashed): Look) {
+    fn stroke(&self, (colour, width, opacity, dashed): Style) {
         let pen = &self.context;
         pen.set_stroke_style_str(colour);
         pen.set_line_width(f64::from(width) / 4.0);

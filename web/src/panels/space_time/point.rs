@@ -14,7 +14,7 @@ const NEAR_LINE: f64 = 5.0;
 
 /// Where an arrow leads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum ArrowTarget {
     /// To the event before on the same lane.
     Back,
     /// To the next.
@@ -25,7 +25,7 @@ pub enum Way {
     Down,
 }
 
-impl Way {
+impl ArrowTarget {
     /// The arrow of a key.
     pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {
@@ -69,7 +69,7 @@ impl SpaceTime {
     }
 
     /// The event that lies this way, within what is shown.
-    pub(super) fn next(&self, cx: &Context<Self>, way: Way) -> Option<Seq> {
+    pub(super) fn next(&self, cx: &Context<Self>, way: ArrowTarget) -> Option<Seq> {
         let session = cx.props().frame.session();
         let trace = session.trace();
         let here = trace.get(self.aim.as_ref()?.seq)?;
@@ -82,10 +82,12 @@ impl SpaceTime {
             others.min_by_key(|event| (event.at.0.abs_diff(here.at.0), Reverse(event.seq))).map(|event| event.seq)
         };
         match way {
-            Way::Back => shown().rev().find(|event| event.seq < here.seq && in_row(event, row)).map(|event| event.seq),
-            Way::On => shown().find(|event| event.seq > here.seq && in_row(event, row)).map(|event| event.seq),
-            Way::Up => (0..row).rev().find_map(nearest),
-            Way::Down => (row + 1..self.rows.owners.len()).find_map(nearest),
+            ArrowTarget::Back => {
+                shown().rev().find(|event| event.seq < here.seq && in_row(event, row)).map(|event| event.seq)
+            }
+            ArrowTarget::On => shown().find(|event| event.seq > here.seq && in_row(event, row)).map(|event| event.seq),
+            ArrowTarget::Up => (0..row).rev().find_map(nearest),
+            ArrowTarget::Down => (row + 1..self.rows.owners.len()).find_map(nearest),
         }
     }
 }

@@ -1,45 +1,45 @@
 //! The rules of verbs on workers, control nodes, the gateway and network links.
 
-use super::{Situation, refuse};
+use super::{ActionContext, refuse};
 use crate::state::command::Command;
-use crate::state::selection::Subject;
+use crate::state::selection::Selected;
 use switchyard::clock::Duration;
 use switchyard::consensus::ReplicaSet;
 use switchyard::scenario::{ALL, ChangeWay, GATEWAY, Impair, Input, LEADER, NodeSpec, Slow};
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::text::{Lang, Text, Told as _};
+use switchyard_picture::text::{Lang, Text, TranslateError as _};
 
 /// The input for the selected worker, when the run would take it.
-pub(super) fn on_worker(s: &Situation, input: impl Fn(String) -> Input) -> Result<Command, String> {
+pub(super) fn on_worker(s: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
     let worker = selected(s)?;
     allowed(s, input(worker.name.clone()))
 }
 
 /// The input for the selected worker or control node, when the run would take it.
-pub(super) fn on_node(s: &Situation, input: impl Fn(String) -> Input) -> Result<Command, String> {
+pub(super) fn on_node(s: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
     match s.subject {
-        Subject::Replica(_) => on_replica(s, input),
+        Selected::Replica(_) => on_replica(s, input),
         _ => on_worker(s, input),
     }
 }
 
 /// The input for the selected control node, when the run would take it.
-pub(super) fn on_replica(s: &Situation, input: impl Fn(String) -> Input) -> Result<Command, String> {
+pub(super) fn on_replica(s: &ActionContext, input: impl Fn(String) -> Input) -> Result<Command, String> {
     allowed(s, input(selected_replica(s)?.name.clone()))
 }
 
 /// How many writes a disk that lies may owe.
 pub(super) const LIES: u32 = 16;
 
-pub(super) fn lie(s: &Situation, writes: u32) -> Result<Command, String> {
+pub(super) fn lie(s: &ActionContext, writes: u32) -> Result<Command, String> {
     on_replica(s, |node| Input::LyingDisk { node, writes })
 }
 
 /// Cuts the selected site off: a control node from its peers, while workers and the gateway still reach it; others from
 /// every site.
-pub(super) fn isolate(s: &Situation) -> Result<Command, String> {
-    if !matches!(s.subject, Subject::Replica(_)) {
+pub(super) fn isolate(s: &ActionContext) -> Result<Command, String> {
+    if !matches!(s.subject, Selected::Replica(_)) {
         return allowed(s, Input::Isolate(selected_site(s)?));
     }
     let own = selected_replica(s)?;
@@ -48,22 +48,22 @@ pub(super) fn isolate(s: &Situation) -> Result<Command, String> {
 }
 
 /// What the selected site sends is lost, doubled or late from now on.
-pub(super) fn impair(s: &Situation) -> Result<Command, String> {
+pub(super) fn impair(s: &ActionContext) -> Result<Command, String> {
     let (from, to) = (selected_site(s)?, ALL.to_owned());
     allowed(s, Input::Impair(Impair { from, to, loss: 0.25, duplicate: 0.25, delay: Duration::from_millis(80) }))
 }
 
 /// What inputs call the selected worker, control node or gateway.
-pub(super) fn selected_site(s: &Situation) -> Result<String, String> {
+pub(super) fn selected_site(s: &ActionContext) -> Result<String, String> {
     match s.subject {
-        Subject::Gateway => Ok(GATEWAY.to_owned()),
-        Subject::Replica(_) => selected_replica(s).map(|node| node.name.clone()),
+        Selected::Gateway => Ok(GATEWAY.to_owned()),
+        Selected::Replica(_) => selected_replica(s).map(|node| node.name.clone()),
         _ => selected(s).map(|worker| worker.name.clone()),
     }
 }
 
 /// Cuts the control nodes into two groups: the leader with the smaller one.
-pub(super) fn halves(s: &Situation) -> Result<Command, String> {
+pub(super) fn halves(s: &ActionContext) -> Result<Command, String> {
     let mut names: Vec<_> = s.frame.view.control.iter().map(|node| node.name.clone()).collect();
     if let Some(leader) = s.frame.leader() {
         names.rotate_left(leader.id.index());
@@ -72,31 +72,31 @@ pub(super) fn halves(s: &Situation) -> Result<Command, String> {
     allowed(s, Input::Partition(vec![names, others]))
 }
 
-pub(super) fn crash_leader(s: &Situation) -> Result<Command, String> {
-    let leader = s.frame.leader().ok_or_else(|| s.lang.say(Text::RingNobody).to_owned())?;
+pub(super) fn crash_leader(s: &ActionContext) -> Result<Command, String> {
+    let leader = s.frame.leader().ok_or_else(|| s.lang.translate(Text::RingNobody).to_owned())?;
     // Each lane has a leader of its own.
     allowed(s, Input::Crash(if s.frame.protocols.is_empty() { &leader.name } else { LEADER }.to_owned()))
 }
 
-pub(super) fn selected_replica<'a>(s: &Situation<'a>) -> Result<&'a ControlView, String> {
+pub(super) fn selected_replica<'a>(s: &ActionContext<'a>) -> Result<&'a ControlView, String> {
     let node = match s.subject {
-        Subject::Replica(id) => s.frame.replica(id),
+        Selected::Replica(id) => s.frame.replica(id),
         _ => None,
     };
-    node.ok_or_else(|| s.lang.say(Text::SelectReplicaFirst).to_owned())
+    node.ok_or_else(|| s.lang.translate(Text::SelectReplicaFirst).to_owned())
 }
 
 /// A worker works at half its speed; a control node takes its time over everything.
-pub(super) fn slow(s: &Situation) -> Result<Command, String> {
+pub(super) fn slow(s: &ActionContext) -> Result<Command, String> {
     let slow = match s.subject {
-        Subject::Replica(_) => Slow::control(selected_replica(s)?.name.clone(), Duration::from_millis(20)),
+        Selected::Replica(_) => Slow::control(selected_replica(s)?.name.clone(), Duration::from_millis(20)),
         _ => Slow::worker(selected(s)?.name.clone(), 0.5),
     };
     allowed(s, Input::Slow(slow))
 }
 
-pub(super) fn full_speed(s: &Situation) -> Result<Command, String> {
-    if let Subject::Replica(_) = s.subject {
+pub(super) fn full_speed(s: &ActionContext) -> Result<Command, String> {
+    if let Selected::Replica(_) = s.subject {
         return on_replica(s, |node| Input::Slow(Slow::control(node, Duration::ZERO)));
     }
     let worker = selected(s)?;
@@ -106,15 +106,15 @@ pub(super) fn full_speed(s: &Situation) -> Result<Command, String> {
     allowed(s, Input::Slow(Slow::worker(worker.name.clone(), 1.0)))
 }
 
-pub(super) fn selected<'a>(s: &Situation<'a>) -> Result<&'a WorkerView, String> {
+pub(super) fn selected<'a>(s: &ActionContext<'a>) -> Result<&'a WorkerView, String> {
     let worker = match s.subject {
-        Subject::Worker(id) => s.frame.worker(id),
+        Selected::Worker(id) => s.frame.worker(id),
         _ => None,
     };
-    worker.ok_or_else(|| s.lang.say(Text::SelectWorkerFirst).to_owned())
+    worker.ok_or_else(|| s.lang.translate(Text::SelectWorkerFirst).to_owned())
 }
 
-pub(super) fn allowed(s: &Situation, input: Input) -> Result<Command, String> {
+pub(super) fn allowed(s: &ActionContext, input: Input) -> Result<Command, String> {
     doing(s.frame, s.lang, input)
 }
 
@@ -124,13 +124,13 @@ pub(super) fn allowed(s: &Situation, input: Input) -> Result<Command, String> {
 /// Why it does not.
 pub fn doing(frame: &Frame, lang: Lang, input: Input) -> Result<Command, String> {
     match frame.session().allows(&input) {
-        Ok(()) => Ok(Command::Act(input)),
-        Err(rejected) => Err(lang.told(&rejected.0)),
+        Ok(()) => Ok(Command::ApplyInput(input)),
+        Err(rejected) => Err(lang.translate_error(&rejected.0)),
     }
 }
 
 /// A worker like the first one that is still in service.
-pub(super) fn add_worker(s: &Situation) -> Result<Command, String> {
+pub(super) fn add_worker(s: &ActionContext) -> Result<Command, String> {
     let like = s.frame.view.workers.iter().find(|worker| worker.health != Health::Removed);
     let [cpu, memory, disk] = like.map_or([1.0, 0.0, 0.0], |worker| worker.capacity);
     let spec = NodeSpec {
@@ -147,9 +147,12 @@ pub(super) fn add_worker(s: &Situation) -> Result<Command, String> {
 }
 
 /// The members as the leader has them, and the selected control node changed among its voters, all at once.
-pub(super) fn jointly(s: &Situation, change: fn(ReplicaSet, &ControlView) -> ReplicaSet) -> Result<Command, String> {
+pub(super) fn jointly(
+    s: &ActionContext,
+    change: fn(ReplicaSet, &ControlView) -> ReplicaSet,
+) -> Result<Command, String> {
     let node = selected_replica(s)?;
-    let leader = s.frame.leader().ok_or_else(|| s.lang.say(Text::RingNobody).to_owned())?;
+    let leader = s.frame.leader().ok_or_else(|| s.lang.translate(Text::RingNobody).to_owned())?;
     let before = leader.replica.membership.voters;
     let after = change(before, node);
     if before == after {
@@ -160,6 +163,6 @@ pub(super) fn jointly(s: &Situation, change: fn(ReplicaSet, &ControlView) -> Rep
 }
 
 /// One more control node, which learns.
-pub(super) fn add_control(s: &Situation) -> Result<Command, String> {
+pub(super) fn add_control(s: &ActionContext) -> Result<Command, String> {
     allowed(s, Input::AddLearner(format!("n{}", s.frame.view.control.len() + 1)))
 }

@@ -1,27 +1,27 @@
 //! The rules of verbs on history: undo, compare, jump.
 
-use super::Situation;
+use super::ActionContext;
 use crate::state::command::Command;
 use crate::state::direction::Direction;
 use switchyard::session::BranchId;
 use switchyard_picture::text::Text;
 
-pub(super) fn undo(s: &Situation) -> Result<Command, String> {
+pub(super) fn undo(s: &ActionContext) -> Result<Command, String> {
     match s.frame.deeds[0] {
         Some(_) => Ok(Command::Undo),
-        None => Err(s.lang.say(Text::NothingToUndo).to_owned()),
+        None => Err(s.lang.translate(Text::NothingToUndo).to_owned()),
     }
 }
 
-pub(super) fn redo(s: &Situation) -> Result<Command, String> {
+pub(super) fn redo(s: &ActionContext) -> Result<Command, String> {
     match s.frame.deeds[1] {
         Some(_) => Ok(Command::Redo),
-        None => Err(s.lang.say(Text::NothingToRedo).to_owned()),
+        None => Err(s.lang.translate(Text::NothingToRedo).to_owned()),
     }
 }
 
 /// Compares with the branch that the present one left, or else with the newest other one; a second time, no longer.
-pub(super) fn compare(s: &Situation) -> Result<Command, String> {
+pub(super) fn compare(s: &ActionContext) -> Result<Command, String> {
     if s.frame.beside.is_some() {
         return Ok(Command::Compare(None));
     }
@@ -32,10 +32,10 @@ pub(super) fn compare(s: &Situation) -> Result<Command, String> {
     let newest = || branches.iter().rev().map(|branch| branch.id).find(other);
     match parent.filter(other).or_else(newest) {
         Some(branch) => Ok(Command::Compare(Some(branch))),
-        None => Err(s.lang.say(Text::CompareNothing).to_owned()),
+        None => Err(s.lang.translate(Text::CompareNothing).to_owned()),
     }
 }
 
-pub(super) fn jump(s: &Situation, way: Direction) -> Result<Command, String> {
+pub(super) fn jump(s: &ActionContext, way: Direction) -> Result<Command, String> {
     Ok(Command::Jump(s.aim, way))
 }

@@ -5,7 +5,7 @@ use super::{Entry, NAME_MAX, RUNS_MAX, clipped};
 use serde::{Deserialize, Serialize};
 use switchyard::import;
 use switchyard::link::{self, Link};
-use switchyard_picture::library::{self, Opened, Refusal};
+use switchyard_picture::library::{self, OpenError, Opened};
 
 /// The ending of both.
 const ENDING: &str = ".switchyard";
@@ -33,7 +33,7 @@ struct Listed {
 
 /// A run from a file.
 #[derive(Debug, PartialEq)]
-pub struct Brought {
+pub struct ImportedRun {
     /// What it is called.
     pub name: String,
     /// When it was saved, in milliseconds since 1970; `None` when the file does not say.
@@ -73,7 +73,7 @@ pub fn is_list(bytes: &[u8]) -> bool {
 }
 
 /// The runs of a file, and in sentences what of it cannot be read.
-pub type Runs = (Vec<Brought>, Vec<String>);
+pub type Runs = (Vec<ImportedRun>, Vec<String>);
 
 /// Those of a list or a link; `None` for another file.
 pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
@@ -88,9 +88,9 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
 pub fn of_scenario(name: &str, opened: Opened) -> Runs {
     let run = opened.map(|imported| {
         let link = Link::to(imported.scenario);
-        (vec![Brought { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
+        (vec![ImportedRun { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
     });
-    let told = |refusal: Refusal| match refusal.path.as_str() {
+    let told = |refusal: OpenError| match refusal.path.as_str() {
         "" => refusal.message,
         path => format!("{path}: {}", refusal.message),
     };
@@ -126,10 +126,10 @@ fn read_list(bytes: &[u8]) -> Result<Runs, String> {
     Ok((brought, problems))
 }
 
-fn followed(name: &str, saved_ms: Option<u64>, text: &str) -> Result<Brought, String> {
+fn followed(name: &str, saved_ms: Option<u64>, text: &str) -> Result<ImportedRun, String> {
     let link = link::decode(text).map_err(|error| error.to_string())?;
     let text = text.trim().rsplit('#').next().unwrap_or_default().to_owned();
-    Ok(Brought { name: name.to_owned(), saved_ms, link, text })
+    Ok(ImportedRun { name: name.to_owned(), saved_ms, link, text })
 }
 
 #[cfg(test)]

@@ -1,17 +1,17 @@
 //! Import of files into the saved runs.
 
 use super::file;
-use super::store::{self, Trouble};
+use super::store::{self, StorageError};
 use crate::background;
 use crate::browser::read;
-use switchyard_picture::text::{Lang, Text, Told as _};
+use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use web_sys::File;
 
 /// Saves the runs of the files that were chosen; what came of it, in words.
 ///
 /// # Errors
 /// Why none was saved.
-pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, Trouble> {
+pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError> {
     let mut all = Vec::new();
     for file in chosen {
         let name = file.name();
@@ -24,7 +24,7 @@ pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, Trouble> {
 ///
 /// # Errors
 /// Why none was saved.
-pub async fn bring(lang: Lang, read: Vec<(String, Result<Vec<u8>, String>)>) -> Result<String, Trouble> {
+pub async fn bring(lang: Lang, read: Vec<(String, Result<Vec<u8>, String>)>) -> Result<String, StorageError> {
     let (mut runs, mut said) = (Vec::new(), Vec::new());
     for (name, bytes) in read {
         let (more, problems) = match bytes {
@@ -35,7 +35,9 @@ pub async fn bring(lang: Lang, read: Vec<(String, Result<Vec<u8>, String>)>) -> 
             Err(problem) => (Vec::new(), vec![format!("{name}: {problem}")]),
         };
         runs.extend(more);
-        said.extend(problems.into_iter().map(|problem| lang.fill(Text::NotImported, &[&lang.told(&problem)])));
+        said.extend(
+            problems.into_iter().map(|problem| lang.fill(Text::NotImported, &[&lang.translate_error(&problem)])),
+        );
     }
     let all = runs.len();
     if all > 0 {

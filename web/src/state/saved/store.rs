@@ -1,9 +1,9 @@
 //! The browser's database of kept runs: a store of entries, so that a list reads no links, and a store of links.
 //!
 //! Every transaction asks for all it wants at once and waits afterwards: nothing else is waited for in its midst, so the
-//! browser cannot close it early. What a browser refuses is a [`Trouble`], to be told in words.
+//! browser cannot close it early. What a browser refuses is a [`StorageError`], to be told in words.
 
-use super::file::Brought;
+use super::file::ImportedRun;
 use super::{Entry, RUNS_MAX, free_name, fresh_id};
 use idb::{
     Database, DatabaseEvent, Error, Factory, ObjectStore, ObjectStoreParams, TransactionMode, TransactionResult,
@@ -23,7 +23,7 @@ const LINKS: &str = "links";
 
 /// Why something was not kept, or not found.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum StorageError {
     /// The browser does not let the page keep anything.
     Forbidden,
     /// There is no room.
@@ -38,15 +38,15 @@ pub enum Trouble {
     Failed(String),
 }
 
-impl Trouble {
+impl StorageError {
     /// The same in a sentence.
     pub fn told(&self, lang: Lang) -> String {
         match self {
-            Self::Forbidden => lang.say(Text::StoreForbidden).to_owned(),
-            Self::Full => lang.say(Text::StoreFull).to_owned(),
+            Self::Forbidden => lang.translate(Text::StoreForbidden).to_owned(),
+            Self::Full => lang.translate(Text::StoreFull).to_owned(),
             Self::Many => lang.fill(Text::StoreMany, &[&RUNS_MAX.to_string()]),
             Self::Long(length) => lang.fill(Text::StoreLong, &[&length.to_string(), &LINK_LIMIT.to_string()]),
-            Self::Gone => lang.say(Text::StoreGone).to_owned(),
+            Self::Gone => lang.translate(Text::StoreGone).to_owned(),
             Self::Failed(words) => lang.fill(Text::StoreFailed, &[words]),
         }
     }
@@ -60,7 +60,7 @@ impl Trouble {
     }
 }
 
-impl From<Error> for Trouble {
+impl From<Error> for StorageError {
     fn from(error: Error) -> Self {
         let thrown = match &error {
             // A window without a database, as private ones once were.
@@ -98,7 +98,7 @@ pub fn new_id() -> String {
 ///
 /// # Errors
 /// What the browser has against it.
-pub async fn entries() -> Result<Listing, Trouble> {
+pub async fn entries() -> Result<Listing, StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES], TransactionMode::ReadOnly)?;
     let values = transaction.object_store(ENTRIES)?.get_all(None, None)?.await?;
@@ -118,19 +118,19 @@ pub async fn entries() -> Result<Listing, Trouble> {
 ///
 /// # Errors
 /// What the browser has against it; or the run is gone.
-pub async fn link(id: &str) -> Result<String, Trouble> {
+pub async fn link(id: &str) -> Result<String, StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[LINKS], TransactionMode::ReadOnly)?;
     let value = transaction.object_store(LINKS)?.get(JsValue::from_str(id))?.await?;
     database.close();
-    value.and_then(|value| value.as_string()).ok_or(Trouble::Gone)
+    value.and_then(|value| value.as_string()).ok_or(StorageError::Gone)
 }
 
 /// Keeps runs, or what has changed of them: an entry without a link keeps the link that it has.
 ///
 /// # Errors
 /// What the browser has against it; then nothing has changed.
-pub async fn put(runs: &[(Entry, Option<&str>)]) -> Result<(), Trouble> {
+pub async fn put(runs: &[(Entry, Option<&str>)]) -> Result<(), StorageError> {
     change(|entries, links| {
         for (entry, link) in runs {
             let id = JsValue::from_str(&entry.id);
@@ -148,7 +148,7 @@ pub async fn put(runs: &[(Entry, Option<&str>)]) -> Result<(), Trouble> {
 ///
 /// # Errors
 /// What the browser has against it.
-pub async fn delete(ids: &[String]) -> Result<(), Trouble> {
+pub async fn delete(ids: &[String]) -> Result<(), StorageError> {
     change(|entries, links| {
         for id in ids {
             let id = JsValue::from_str(id);
@@ -164,13 +164,13 @@ pub async fn delete(ids: &[String]) -> Result<(), Trouble> {
 ///
 /// # Errors
 /// Why it was not saved.
-pub async fn save(link: &Link, text: &str, name: &str) -> Result<String, Trouble> {
+pub async fn save(link: &Link, text: &str, name: &str) -> Result<String, StorageError> {
     if text.len() > LINK_LIMIT {
-        return Err(Trouble::Long(text.len()));
+        return Err(StorageError::Long(text.len()));
     }
     let known = entries().await?.entries;
     if known.iter().filter(|entry| entry.left.is_none()).count() >= RUNS_MAX {
-        return Err(Trouble::Many);
+        return Err(StorageError::Many);
     }
     let entry = Entry::of(link, new_id(), &free_name(name, &known), now_ms());
     let name = entry.name.clone();
@@ -182,7 +182,7 @@ pub async fn save(link: &Link, text: &str, name: &str) -> Result<String, Trouble
 ///
 /// # Errors
 /// Why none was saved.
-pub async fn bring(runs: Vec<Brought>) -> Result<usize, Trouble> {
+pub async fn bring(runs: Vec<ImportedRun>) -> Result<usize, StorageError> {
     let mut known = entries().await?.entries;
     known.retain(|entry| entry.left.is_none());
     let mut fresh: Vec<(Entry, String)> = Vec::new();
@@ -199,7 +199,7 @@ pub async fn bring(runs: Vec<Brought>) -> Result<usize, Trouble> {
         }
     }
     if known.len() + fresh.len() > RUNS_MAX {
-        return Err(Trouble::Many);
+        return Err(StorageError::Many);
     }
     for (entry, _) in &mut fresh {
         entry.name = free_name(&entry.name, &known);
@@ -211,7 +211,7 @@ pub async fn bring(runs: Vec<Brought>) -> Result<usize, Trouble> {
 }
 
 /// The database, made where it is not there yet.
-async fn open() -> Result<Database, Trouble> {
+async fn open() -> Result<Database, StorageError> {
     let mut request = Factory::new()?.open(DATABASE, Some(VERSION))?;
     request.on_upgrade_needed(|event| {
         // Stores that cannot be made are reported as missing when they are opened.
@@ -225,7 +225,7 @@ async fn open() -> Result<Database, Trouble> {
 }
 
 /// A change that is made as a whole or not at all.
-async fn change(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>) -> Result<(), Trouble> {
+async fn change(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error>) -> Result<(), StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES, LINKS], TransactionMode::ReadWrite)?;
     let (entries, links) = (transaction.object_store(ENTRIES)?, transaction.object_store(LINKS)?);
@@ -235,19 +235,19 @@ async fn change(ask: impl FnOnce(&ObjectStore, &ObjectStore) -> Result<(), Error
     database.close();
     match (result, entries.transaction().error()) {
         (Ok(TransactionResult::Committed), _) => Ok(()),
-        (_, Some(exception)) => Err(Trouble::of(&exception)),
+        (_, Some(exception)) => Err(StorageError::of(&exception)),
         (Err(error), None) => Err(refused(&error)),
-        (Ok(TransactionResult::Aborted), None) => Err(Trouble::Failed("aborted".to_owned())),
+        (Ok(TransactionResult::Aborted), None) => Err(StorageError::Failed("aborted".to_owned())),
     }
 }
 
 /// A request that fails tells its transaction, in whose stead the library meets the request.
-fn refused(error: &Error) -> Trouble {
+fn refused(error: &Error) -> StorageError {
     let exception = match error {
         Error::UnexpectedJsType(_, request) => {
             request.dyn_ref::<web_sys::IdbRequest>().and_then(|request| request.error().ok().flatten())
         }
         _ => None,
     };
-    exception.map_or_else(|| Trouble::Failed(error.to_string()), |exception| Trouble::of(&exception))
+    exception.map_or_else(|| StorageError::Failed(error.to_string()), |exception| StorageError::of(&exception))
 }

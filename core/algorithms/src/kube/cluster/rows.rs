@@ -28,7 +28,7 @@ impl Share {
 
 /// What every node has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::kube) struct Room {
+pub(in crate::kube) struct NodeCapacity {
     pub(in crate::kube) cpu: Share,
     pub(in crate::kube) memory: Share,
     pub(in crate::kube) pods: u32,
@@ -85,8 +85,8 @@ impl Cluster {
 
     /// Nodes with what every decision looks at, those that are gone too.
     #[inline]
-    pub(in crate::kube) fn rows(&self, range: Range<usize>) -> impl Iterator<Item = (NodeId, Mark, &Room)> {
-        let rows = self.marks[range.clone()].iter().zip(&self.rooms[range.clone()]);
+    pub(in crate::kube) fn rows(&self, range: Range<usize>) -> impl Iterator<Item = (NodeId, Mark, &NodeCapacity)> {
+        let rows = self.marks[range.clone()].iter().zip(&self.capacities[range.clone()]);
         range.zip(rows).map(|(place, (mark, room))| (NodeId(place as u32), *mark, room))
     }
 
@@ -94,22 +94,22 @@ impl Cluster {
         self.marks[node.index()]
     }
 
-    pub(in crate::kube) fn room(&self, node: NodeId) -> &Room {
-        &self.rooms[node.index()]
+    pub(in crate::kube) fn room(&self, node: NodeId) -> &NodeCapacity {
+        &self.capacities[node.index()]
     }
 
     pub(in crate::kube) fn share(&self, resource: ResourceId, node: NodeId) -> &Share {
         match resource {
-            CPU => &self.rooms[node.index()].cpu,
-            MEMORY => &self.rooms[node.index()].memory,
+            CPU => &self.capacities[node.index()].cpu,
+            MEMORY => &self.capacities[node.index()].memory,
             other => &self.others[other - 2][node.index()],
         }
     }
 
     pub(super) fn share_mut(&mut self, resource: ResourceId, place: usize) -> &mut Share {
         match resource {
-            CPU => &mut self.rooms[place].cpu,
-            MEMORY => &mut self.rooms[place].memory,
+            CPU => &mut self.capacities[place].cpu,
+            MEMORY => &mut self.capacities[place].memory,
             other => &mut self.others[other - 2][place],
         }
     }
@@ -158,7 +158,7 @@ impl Cluster {
     /// True when pods of a template go to cordoned nodes too.
     #[doc(hidden)]
     pub fn tolerates_cordon(&self, template: TemplateId) -> bool {
-        !self.template(template).minds_unschedulable
+        !self.template(template).avoids_unschedulable
     }
 
     /// The labels of a namespace, when it has any.

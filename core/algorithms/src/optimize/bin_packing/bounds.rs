@@ -1,6 +1,6 @@
 //! Lower bounds on the number of bins.
 
-use super::Kinds;
+use super::ItemKinds;
 
 /// All sizes over the capacity, rounded up; at least one bin as soon as there is an item. Every item fits a bin.
 pub fn area_bound(capacity: u64, items: &[u64]) -> usize {
@@ -12,12 +12,12 @@ pub fn area_bound(capacity: u64, items: &[u64]) -> usize {
 /// that is small, items above half of a bin have a bin each, and the medium ones that do not fit beside them need
 /// more. Every item fits a bin.
 pub fn martello_toth_bound(capacity: u64, items: &[u64]) -> usize {
-    let kinds = Kinds::new(capacity, items);
+    let kinds = ItemKinds::new(capacity, items);
     kinds_bound(&kinds, &kinds.count).max(usize::from(!items.is_empty()))
 }
 
 /// The same for so many of each kind.
-pub(super) fn kinds_bound(kinds: &Kinds, count: &[u32]) -> usize {
+pub(super) fn kinds_bound(kinds: &ItemKinds, count: &[u32]) -> usize {
     let capacity = i128::from(kinds.capacity.max(1));
     let kind = |kind: usize| (i128::from(kinds.size[kind]), i128::from(count[kind]));
     let above_half = kinds.size.partition_point(|&size| size > kinds.capacity - size);

@@ -8,7 +8,7 @@
 //! that order where it fails (Harvey and Ginsberg, 1995).
 
 use super::bounds::kinds_bound;
-use super::{Kinds, Pattern};
+use super::{ItemKinds, Pattern};
 use crate::optimize::knapsack::knapsack;
 use crate::optimize::{Budget, Meter};
 use switchyard_base::order::Sort as _;
@@ -34,7 +34,7 @@ struct Relaxation {
 }
 
 /// A packing into less than `known` bins, if one was found, and the bound that no packing beats.
-pub(super) fn round(kinds: &Kinds, known: usize, bound: usize, meter: &mut Meter) -> (Option<Vec<Pattern>>, usize) {
+pub(super) fn round(kinds: &ItemKinds, known: usize, bound: usize, meter: &mut Meter) -> (Option<Vec<Pattern>>, usize) {
     let mut pool = kinds.first_fit_decreasing();
     let Some(relaxation) = relax(kinds, &mut pool, meter) else { return (None, bound) };
     let bound = bound.max(relaxation.bound);
@@ -51,7 +51,7 @@ pub(super) fn round(kinds: &Kinds, known: usize, bound: usize, meter: &mut Meter
 
 /// Fills bins until nothing is left; false when that takes more than `goal` bins.
 fn dive(
-    mut kinds: Kinds,
+    mut kinds: ItemKinds,
     goal: usize,
     departures: usize,
     bins: &mut Vec<Pattern>,
@@ -107,7 +107,7 @@ fn dive(
 }
 
 /// Solves the program; `None` when that takes too long.
-fn relax(kinds: &Kinds, pool: &mut Pool, meter: &mut Meter) -> Option<Relaxation> {
+fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut Meter) -> Option<Relaxation> {
     let mut program = Program::new(kinds);
     let mut bound = 0;
     for _ in 0..100 * program.rows.len() + 100 {
@@ -134,7 +134,7 @@ fn relax(kinds: &Kinds, pool: &mut Pool, meter: &mut Meter) -> Option<Relaxation
 
 /// The revised simplex method, with the inverse of the basis written out.
 struct Program<'a> {
-    kinds: &'a Kinds,
+    kinds: &'a ItemKinds,
     /// The kinds of which there are any, one for each row.
     rows: Vec<usize>,
     /// The patterns in the basis, by row, and how many bins are filled like each.
@@ -147,7 +147,7 @@ struct Program<'a> {
 
 impl<'a> Program<'a> {
     /// Begins with patterns of one kind each.
-    fn new(kinds: &'a Kinds) -> Self {
+    fn new(kinds: &'a ItemKinds) -> Self {
         let rows: Vec<usize> = (0..kinds.size.len()).filter(|&kind| kinds.count[kind] > 0).collect();
         let most = |&kind: &usize| (kinds.capacity / kinds.size[kind]).min(kinds.count[kind].into()) as u32;
         let held: Vec<u32> = rows.iter().map(most).collect();

@@ -6,7 +6,7 @@
 //! has failed once is remembered.
 
 use super::bounds::kinds_bound;
-use super::{Kinds, Pattern};
+use super::{ItemKinds, Pattern};
 use crate::optimize::Meter;
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ const WAYS_MAX: usize = 20_000;
 const FAILURES_MAX: usize = 200_000;
 
 /// `Some` when it is known whether they fit, with the bins when they do.
-pub(super) fn complete(kinds: &Kinds, bins: usize, meter: &mut Meter) -> Option<Option<Vec<Pattern>>> {
+pub(super) fn complete(kinds: &ItemKinds, bins: usize, meter: &mut Meter) -> Option<Option<Vec<Pattern>>> {
     let spare = i128::from(kinds.capacity) * bins as i128 - kinds.total();
     let Ok(spare) = u64::try_from(spare) else { return Some(None) };
     let spare = i64::try_from(spare).unwrap_or(i64::MAX);
@@ -30,7 +30,7 @@ pub(super) fn complete(kinds: &Kinds, bins: usize, meter: &mut Meter) -> Option<
 }
 
 struct Completion<'a> {
-    kinds: &'a Kinds,
+    kinds: &'a ItemKinds,
     left: Vec<u32>,
     bins: Vec<Pattern>,
     /// What did not fit into so many bins.
@@ -80,7 +80,7 @@ impl Completion<'_> {
         }
         let mut held = vec![0; sizes.len()];
         held[largest] = 1;
-        let mut filling = Filling { sizes, left: &self.left, below, spare, held, ways: Vec::new() };
+        let mut filling = OpenBin { sizes, left: &self.left, below, spare, held, ways: Vec::new() };
         filling.go_on(largest, self.kinds.capacity - sizes[largest], meter);
         let mut ways = filling.ways;
         if ways.len() > WAYS_MAX {
@@ -92,7 +92,7 @@ impl Completion<'_> {
 }
 
 /// One bin that is being filled.
-struct Filling<'a> {
+struct OpenBin<'a> {
     sizes: &'a [i64],
     left: &'a [u32],
     /// The size of all that is left of each kind and the smaller ones.
@@ -102,7 +102,7 @@ struct Filling<'a> {
     ways: Vec<(i64, Pattern)>,
 }
 
-impl Filling<'_> {
+impl OpenBin<'_> {
     /// Adds kinds from this one on to a bin with so much room.
     fn go_on(&mut self, from: usize, room: i64, meter: &mut Meter) {
         if self.ways.len() > WAYS_MAX || !meter.spend(6) {
@@ -148,7 +148,7 @@ impl Filling<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Kinds, Meter, complete};
+    use super::{ItemKinds, Meter, complete};
     use crate::optimize::Budget;
     use switchyard_base::rng::Rng;
 
@@ -173,7 +173,7 @@ mod tests {
         for _ in 0..400 {
             let capacity = 10 + rng.below(30);
             let items: Vec<u64> = (0..1 + rng.below(9)).map(|_| 1 + rng.below(capacity)).collect();
-            let kinds = Kinds::new(capacity, &items);
+            let kinds = ItemKinds::new(capacity, &items);
             for bins in 1..=4 {
                 let found = complete(&kinds, bins, &mut Meter::new(Budget::SECONDS));
                 let packing = found.expect("small cases are decided");

@@ -76,9 +76,9 @@ impl Branch {
                     if windows.is_decided(a, b) {
                         continue;
                     }
-                    let rooms = (windows.room(a, b) + 1) as f64 * (windows.room(b, a) + 1) as f64;
+                    let capacities = (windows.room(a, b) + 1) as f64 * (windows.room(b, a) + 1) as f64;
                     let measure = weight * (windows.shop.time[a] + windows.shop.time[b]) as f64;
-                    let score = rooms / (measure * measure);
+                    let score = capacities / (measure * measure);
                     if chosen.is_none_or(|(least, _, _)| score < least) {
                         chosen = Some((score, a, b));
                     }

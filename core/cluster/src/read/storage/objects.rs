@@ -12,7 +12,7 @@ use switchyard_import::tree::{need, read, text};
 
 /// A claim that a pod mounts.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Wanted {
+pub struct MountedClaim {
     pub name: String,
     /// What a controller creates if the claim does not exist.
     pub template: Option<Claim>,
@@ -20,7 +20,7 @@ pub struct Wanted {
     pub is_ephemeral: bool,
 }
 
-impl Wanted {
+impl MountedClaim {
     /// `None` for a volume without a claim.
     pub fn of(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
         if let Some(template) = at(volume, &["ephemeral", "volumeClaimTemplate"]) {

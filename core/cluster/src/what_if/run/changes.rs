@@ -42,7 +42,7 @@ impl Run<'_> {
         self.scheduler.update_node(id, self.snapshot.node(id).clone()).expect("it was so");
         self.draining.clear();
         self.queue.on_taints(self.scheduler.cluster());
-        self.queue.on_room(self.scheduler.cluster(), id);
+        self.queue.on_capacity(self.scheduler.cluster(), id);
     }
 
     /// The Node objects stay, so their zones still count in spread constraints.

@@ -15,7 +15,7 @@ use switchyard_algorithms::kube::PodId;
 
 /// What keeps a run without setbacks from ending well.
 #[derive(Default)]
-pub struct Doubts {
+pub struct Caveats {
     /// What was not checked for the pods that got nodes.
     pub unchecked: Vec<String>,
     /// The pods that came back to a node during its drain.
@@ -78,7 +78,7 @@ impl Availability {
 
 impl Run<'_> {
     /// Runs to the end.
-    pub fn finish(mut self) -> (WhatIf, Doubts) {
+    pub fn finish(mut self) -> (WhatIf, Caveats) {
         let changed = self.now;
         self.advance(&|_| false);
         let result = WhatIf {

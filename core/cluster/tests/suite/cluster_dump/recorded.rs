@@ -7,7 +7,7 @@
 use super::{cluster, each};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use switchyard_cluster::{Change, Phrase, Sentence, Snapshot, Why, listed};
+use switchyard_cluster::{Change, Explanation, Phrase, Sentence, Snapshot, listed};
 
 /// The rows of the funnel, each with its words in the scheduler's message. Resources are not among them: the scheduler counts
 /// a node once for each that it lacks.
@@ -45,7 +45,7 @@ fn answers_are_those_of_a_real_control_plane() {
 }
 
 /// The feasible nodes are those that the scheduler scored. It draws among ties, so any node with the best score is right.
-fn assert_placed(name: &str, why: &Why, scores: &Value) {
+fn assert_placed(name: &str, why: &Explanation, scores: &Value) {
     let scores = scores.as_object().unwrap();
     let bars = why.zones.iter().flat_map(|zone| &zone.bars);
     let mut feasible: Vec<_> = bars.filter(|bar| bar.passed >= why.rows.len()).flat_map(|bar| &bar.nodes).collect();
@@ -56,7 +56,7 @@ fn assert_placed(name: &str, why: &Why, scores: &Value) {
 }
 
 /// Each filter rules out as many nodes, the victims are the same, and every remedy that really helped is still offered.
-fn assert_pending(name: &str, why: &Why, real: &Value) {
+fn assert_pending(name: &str, why: &Explanation, real: &Value) {
     assert!(!why.schedulable, "{name}: {}", why.cause);
     let reasons = text(&real["message"]).split_once(": ").unwrap().1;
     for (phrase, words) in FILTERS {
@@ -77,7 +77,7 @@ fn assert_pending(name: &str, why: &Why, real: &Value) {
     }
 }
 
-fn ruled_out(why: &Why, phrase: Phrase) -> usize {
+fn ruled_out(why: &Explanation, phrase: Phrase) -> usize {
     let before = std::iter::once(why.nodes).chain(why.rows.iter().map(|row| row.left));
     before.zip(&why.rows).filter(|(_, row)| row.title.phrase == phrase).map(|(before, row)| before - row.left).sum()
 }

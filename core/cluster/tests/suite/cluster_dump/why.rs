@@ -2,10 +2,10 @@
 
 use super::{Edit, REQUIRED, ZONE, cause, cluster, example, node, object, pod, said};
 use serde_json::{Value, json};
-use switchyard_cluster::Why;
+use switchyard_cluster::Explanation;
 
 /// Each remedy as `change → node`.
-fn remedies(why: &Why) -> Vec<String> {
+fn remedies(why: &Explanation) -> Vec<String> {
     why.remedies.iter().map(|it| format!("{} → {}", it.change, it.node.as_deref().unwrap_or("new"))).collect()
 }
 

@@ -1,6 +1,6 @@
 //! Each attack against its defence.
 
-use super::super::attacker::Fate;
+use super::super::attacker::AttackOutcome;
 use super::super::guarantee::Guarantee;
 use super::super::letter::Refusal;
 use super::super::sim::Sim;
@@ -12,13 +12,13 @@ fn breaks(threat: &Threat, seed: u64, promise: Guarantee) -> bool {
     Sim::run(threat, seed).ledger.broken.contains_key(&promise)
 }
 
-fn fates(threat: &Threat) -> Vec<Fate> {
+fn fates(threat: &Threat) -> Vec<AttackOutcome> {
     threat.check().expect("it is valid");
     Sim::run(threat, 1).intruder.deeds.iter().map(|deed| deed.fate).collect()
 }
 
 /// The built-in violates the property, keeps it with the defence on, and then the attacker's last step has this fate.
-fn duel(name: &str, promise: Guarantee, defence: Defence, fate: Option<Fate>) {
+fn duel(name: &str, promise: Guarantee, defence: Defence, fate: Option<AttackOutcome>) {
     let (open, guarded) = (builtin(name), builtin(name).switched(defence));
     assert!(!open.has(defence));
     for seed in 0..10 {
@@ -28,8 +28,8 @@ fn duel(name: &str, promise: Guarantee, defence: Defence, fate: Option<Fate>) {
     assert_eq!(fates(&guarded).last().copied(), fate);
 }
 
-fn refused(refusal: Refusal) -> Option<Fate> {
-    Some(Fate::Refused(refusal))
+fn refused(refusal: Refusal) -> Option<AttackOutcome> {
+    Some(AttackOutcome::Refused(refusal))
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn a_flood_fails_on_quotas() {
 #[test]
 fn a_stolen_token_expires() {
     let threat = Threat { token_lifetime: Duration::from_millis(150), ..builtin("stolen-token") };
-    assert_eq!(fates(&threat), [Fate::Succeeded, Fate::Refused(Refusal::TokenExpired)]);
+    assert_eq!(fates(&threat), [AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::TokenExpired)]);
     assert!(!breaks(&threat, 1, Guarantee::Availability));
 }
 
@@ -82,7 +82,10 @@ fn a_stolen_key_serves_until_its_certificate_expires() {
     let mut threat = builtin("forged-heartbeat").switched(Defence::Certificates).switched(Defence::Rotation);
     threat.attacker.stolen_keys = vec!["w1".to_owned()];
     threat.certificate_lifetime = Duration::from_millis(600);
-    assert_eq!(fates(&threat), [Fate::Succeeded, Fate::Succeeded, Fate::Refused(Refusal::CertificateExpired)]);
+    assert_eq!(
+        fates(&threat),
+        [AttackOutcome::Succeeded, AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::CertificateExpired)]
+    );
 }
 
 #[test]
@@ -95,12 +98,12 @@ fn a_stolen_key_opens_no_recorded_session() {
 #[test]
 fn an_altered_command_fails_on_signatures() {
     duel("altered-command", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::NoSignature));
-    duel("altered-command", Guarantee::Authenticity, Defence::Encryption, Some(Fate::Lacking));
+    duel("altered-command", Guarantee::Authenticity, Defence::Encryption, Some(AttackOutcome::Lacking));
 }
 
 #[test]
 fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
-    duel("edited-audit-log", Guarantee::TamperEvidence, Defence::AuditChain, Some(Fate::Succeeded));
+    duel("edited-audit-log", Guarantee::TamperEvidence, Defence::AuditChain, Some(AttackOutcome::Succeeded));
     assert_eq!(Sim::run(&builtin("edited-audit-log").switched(Defence::AuditChain), 1).ledger.exposed, [1]);
 }
 
@@ -149,7 +152,7 @@ fn an_attempt_needs_its_power() {
     {
         let mut threat = builtin(name);
         threat.attacker.links[0].can.retain(|can| *can != power);
-        assert_eq!(fates(&threat), [Fate::Powerless], "{name}");
+        assert_eq!(fates(&threat), [AttackOutcome::Powerless], "{name}");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{page, run};
 use switchyard_base::clock::Time;
-use switchyard_laboratory::Subject;
+use switchyard_laboratory::LabInput;
 use switchyard_world::progress::Cause;
 
 /// 1 task, which arrives at 5 s.
@@ -85,12 +85,12 @@ script: [{at: 5s, crash: follower}, {at: 6s, crash: follower}]");
 #[test]
 fn a_hunt_finds_no_stall_in_a_healthy_system() {
     let text = format!("version: 1\n{TASK}control: raft");
-    assert!(Subject::open(&text).unwrap().hunt("no progress", 0..10, &mut |_| true).unwrap().is_none());
+    assert!(LabInput::open(&text).unwrap().hunt("no progress", 0..10, &mut |_| true).unwrap().is_none());
 }
 
 #[test]
 fn a_hunt_spares_workers_that_join_or_leave() {
     let text = "version: 1\nuntil: 60s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 1s}]}]
 script: [{at: 1s, remove_node: w1}, {at: 50s, add_node: {}}]";
-    assert!(Subject::open(text).unwrap().hunt("no progress", 0..20, &mut |_| true).unwrap().is_none());
+    assert!(LabInput::open(text).unwrap().hunt("no progress", 0..20, &mut |_| true).unwrap().is_none());
 }

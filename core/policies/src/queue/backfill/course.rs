@@ -24,7 +24,7 @@ fn each(a: &Amounts, b: &Amounts, of: impl Fn(i64, i64) -> i64) -> Amounts {
 }
 
 #[derive(Clone)]
-pub(super) struct Course {
+pub(super) struct AvailabilityProfile {
     pub node: NodeId,
     /// In thousandths.
     pub speed: u32,
@@ -80,7 +80,7 @@ impl Block {
     }
 }
 
-impl Course {
+impl AvailabilityProfile {
     pub fn new(node: NodeId, speed: u32, now: Time, free: Amounts) -> Self {
         let blocks = vec![Block::new(vec![Step { at: now, free }])];
         Self { node, speed, blocks, begins: vec![now], bounds: Bounds::default() }
@@ -220,7 +220,7 @@ impl Course {
     }
 
     /// How much is free from now on without a break, as far as that is enough for something that needs `least`.
-    pub fn room(&self, least: &Amounts) -> Room {
+    pub fn room(&self, least: &Amounts) -> FreeSpan {
         let mut free = self.blocks[0].steps[0].free;
         let mut room = vec![(self.blocks[0].steps[0].at, free)];
         for block in &self.blocks {
@@ -237,14 +237,14 @@ impl Course {
                 break;
             }
         }
-        Room(room)
+        FreeSpan(room)
     }
 }
 
 /// What is free from now on without a break.
-pub(super) struct Room(Vec<(Time, Amounts)>);
+pub(super) struct FreeSpan(Vec<(Time, Amounts)>);
 
-impl Room {
+impl FreeSpan {
     /// Whether a task that needs so much can run from now until `end`.
     pub fn fits(&self, need: &Amounts, end: Time) -> bool {
         let until_end = self.0.partition_point(|(from, _)| *from < end);

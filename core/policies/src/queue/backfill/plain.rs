@@ -1,7 +1,7 @@
 //! The plain form of backfilling: at every look the whole plan is made anew, and every task looks for room. What [`Backfill`]
 //! decides is the same, to the last tie.
 
-use crate::queue::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline};
+use crate::queue::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TaskId};
 use switchyard_base::order::sort_by_key;
@@ -17,12 +17,12 @@ struct Slot {
 /// The course of every machine that is up.
 #[derive(Clone, Default)]
 struct Plan {
-    courses: Vec<Course>,
+    courses: Vec<AvailabilityProfile>,
 }
 
 /// What is free on a machine.
 #[derive(Clone)]
-struct Course {
+struct AvailabilityProfile {
     node: NodeId,
     speed: u32,
     /// From when on how much is free: until the next step, after the last for ever.
@@ -33,8 +33,11 @@ struct Course {
 impl Plan {
     pub fn new(now: Time, cluster: &Cluster) -> Self {
         let up = cluster.machines.iter().filter(|machine| machine.up);
-        let course =
-            |machine: &Machine| Course { node: machine.node, speed: machine.speed, steps: vec![(now, machine.free)] };
+        let course = |machine: &Machine| AvailabilityProfile {
+            node: machine.node,
+            speed: machine.speed,
+            steps: vec![(now, machine.free)],
+        };
         let mut plan = Self { courses: up.map(course).collect() };
         for held in cluster.held {
             if let Some(course) = plan.course(held.node) {
@@ -45,7 +48,7 @@ impl Plan {
         plan
     }
 
-    fn course(&mut self, node: NodeId) -> Option<&mut Course> {
+    fn course(&mut self, node: NodeId) -> Option<&mut AvailabilityProfile> {
         self.courses.iter_mut().find(|course| course.node == node)
     }
 
@@ -79,7 +82,7 @@ impl Plan {
     }
 }
 
-impl Course {
+impl AvailabilityProfile {
     /// How long some work takes here, and at least a moment.
     fn time_for(&self, work: Duration) -> Duration {
         let time = (u128::from(work.0) * 1_000).div_ceil(u128::from(self.speed.max(1)));
@@ -169,7 +172,7 @@ impl Plain {
 }
 
 impl QueueDiscipline for Plain {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: EnqueueReason) {
         self.waiting.push(Waiting { item: Item { mark: 0, ..item }, slot: None });
     }
 
@@ -275,7 +278,7 @@ impl Both {
             3..=4 => item.work.0 + rng.below(200),
             _ => item.work.0 / 2,
         };
-        self.queues.iter_mut().for_each(|queue| queue.enqueue(self.now, item, Entrance::Arrived));
+        self.queues.iter_mut().for_each(|queue| queue.enqueue(self.now, item, EnqueueReason::Arrived));
     }
 
     /// Lets some time pass, with what ends meanwhile.

@@ -7,7 +7,7 @@
 //! The plan is kept from one look to the next. A look compares what runs with what ran, and only changes what is not as it
 //! was planned: a task that ends as predicted changes nothing.
 
-use super::course::{Amounts, Course, Room};
+use super::course::{Amounts, AvailabilityProfile, FreeSpan};
 use crate::queue::{Cluster, Item};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
@@ -22,7 +22,7 @@ pub(super) struct Slot {
 #[derive(Clone, Default)]
 pub(super) struct Plan {
     /// Of the machines that are up, in the order of their ids.
-    courses: Vec<Course>,
+    courses: Vec<AvailabilityProfile>,
     /// By course: what is free when nothing runs.
     whole: Vec<Amounts>,
     held: Vec<Held>,
@@ -57,7 +57,8 @@ impl Plan {
         same &= whole.len() == self.courses.len();
         if !same {
             let up = cluster.machines.iter().filter(|machine| machine.up);
-            self.courses = up.map(|machine| Course::new(machine.node, machine.speed, now, [0; 3])).collect();
+            self.courses =
+                up.map(|machine| AvailabilityProfile::new(machine.node, machine.speed, now, [0; 3])).collect();
         }
         let mut held = Vec::with_capacity(cluster.held.len());
         for running in cluster.held {
@@ -82,7 +83,7 @@ impl Plan {
     /// Begins anew, with nothing set aside.
     pub fn begin(&mut self) {
         for (course, whole) in self.courses.iter_mut().zip(&self.whole) {
-            *course = Course::new(course.node, course.speed, self.now, *whole);
+            *course = AvailabilityProfile::new(course.node, course.speed, self.now, *whole);
         }
         for held in self.held.clone() {
             self.take(held.node, self.now, held.end, &held.need);
@@ -132,7 +133,7 @@ impl Plan {
 
     /// True when more is promised somewhere than there will be.
     pub fn is_overdrawn(&self) -> bool {
-        self.courses.iter().any(Course::is_overdrawn)
+        self.courses.iter().any(AvailabilityProfile::is_overdrawn)
     }
 
     fn end(&self, slot: Slot, item: &Item) -> Option<Time> {
@@ -198,13 +199,14 @@ impl Plan {
 /// What is free from now on until something that was promised begins.
 pub(super) struct Gaps<'a> {
     now: Time,
-    gaps: Vec<(&'a Course, Room)>,
+    gaps: Vec<(&'a AvailabilityProfile, FreeSpan)>,
 }
 
 impl Gaps<'_> {
     /// The first machine on which a task that needs so much for so long can run now.
     pub fn node(&self, need: &Amounts, work: Duration) -> Option<NodeId> {
-        let fits = |(course, room): &&(&Course, Room)| room.fits(need, self.now + course.time_for(work));
+        let fits =
+            |(course, room): &&(&AvailabilityProfile, FreeSpan)| room.fits(need, self.now + course.time_for(work));
         self.gaps.iter().find(fits).map(|(course, _)| course.node)
     }
 }

@@ -61,11 +61,11 @@ impl AgingQueue {
     }
 
     pub fn first(&self, now: Time) -> Option<&Item> {
-        Some(&self.heap[self.place_of_first(now)?].0.item)
+        Some(&self.heap[self.index_of_first(now)?].0.item)
     }
 
     pub fn pop(&mut self, now: Time) -> Option<Item> {
-        self.take(self.place_of_first(now)?)
+        self.take(self.index_of_first(now)?)
     }
 
     /// Takes out one particular task, in linear time: only failures ask for it.
@@ -78,7 +78,7 @@ impl AgingQueue {
         self.heap.iter().map(|(waiting, _)| waiting)
     }
 
-    fn place_of_first(&self, now: Time) -> Option<usize> {
+    fn index_of_first(&self, now: Time) -> Option<usize> {
         let passed = self.tree.least_until(key(now.0 % self.interval.0, u64::MAX));
         let ((number, turn, task), key) = self.tree.least()?;
         let behind = ((number + i128::from(self.step), turn, task), key);

@@ -20,7 +20,7 @@ pub struct Outages {
     /// Those that began or ended and are not written yet.
     pub changed: Vec<Outage>,
     lasting: BTreeMap<Option<Site>, Outage>,
-    in_office: BTreeSet<ReplicaId>,
+    leaders: BTreeSet<ReplicaId>,
     count: u32,
 }
 
@@ -43,15 +43,15 @@ impl Outages {
             (EventKind::ReplicaPaused, site) => (site, Some("paused")),
             (EventKind::ReplicaRestarted | EventKind::ReplicaResumed, site) => (site, None),
             (EventKind::ReplicaCrashed { .. }, Site::Control(replica)) => {
-                self.in_office.remove(&replica);
+                self.leaders.remove(&replica);
                 (event.site, Some("crashed"))
             }
             (EventKind::TookOffice { .. }, Site::Control(replica)) => {
-                self.in_office.insert(replica);
+                self.leaders.insert(replica);
                 return self.look_for_leader(event.at);
             }
             (EventKind::LeftOffice { .. }, Site::Control(replica)) => {
-                self.in_office.remove(&replica);
+                self.leaders.remove(&replica);
                 return self.look_for_leader(event.at);
             }
             _ => return,
@@ -63,7 +63,7 @@ impl Outages {
     }
 
     fn look_for_leader(&mut self, at: Time) {
-        let is_led = self.in_office.iter().any(|replica| !self.lasting.contains_key(&Some(Site::Control(*replica))));
+        let is_led = self.leaders.iter().any(|replica| !self.lasting.contains_key(&Some(Site::Control(*replica))));
         self.set(None, (!is_led).then_some("no_leader"), at);
     }
 

@@ -41,7 +41,7 @@ impl World {
         let shuffled = output * progress.remote(node) * weight / stage.tasks.len() as f64;
         let time = self.setup.crossing(((block + shuffled) * 1_000.0).min(1e13) as u64).min(Duration::LONGEST);
         if !time.is_zero() {
-            self.tell_job(
+            self.emit_job(
                 sink,
                 Site::Worker(node),
                 cause,
@@ -65,7 +65,7 @@ impl World {
         let lost = item.done.saturating_sub(kept);
         self.batch_mut().waste(member, lost);
         if !lost.is_zero() && self.batch().cancellation(item.task).is_none() {
-            self.tell_job(sink, Site::Worker(node), cause, JobEvent::WorkLost { task: item.task, lost, kept });
+            self.emit_job(sink, Site::Worker(node), cause, JobEvent::WorkLost { task: item.task, lost, kept });
         }
         self.resumed(item)
     }

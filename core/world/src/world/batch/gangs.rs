@@ -1,6 +1,6 @@
 //! The view of jobs that wait for room.
 
-use super::scheduler::{Ask, Scheduler};
+use super::scheduler::{Scheduler, TaskRequest};
 use crate::view::{GangView, SHOWN};
 use crate::world::World;
 use crate::world::faults::input::amounts;
@@ -17,7 +17,7 @@ impl World {
         };
         let scheduler = Scheduler::new(batch, books, dispatcher, self.now);
         let mut may_reserve = batch.plan.spec.gangs == GangAdmission::Backfill;
-        let view = |ask: Ask| {
+        let view = |ask: TaskRequest| {
             let is_blocked = may_reserve && scheduler.room.count(&ask.need) < ask.count as u64;
             let reservation = is_blocked.then(|| scheduler.reserve(&[ask])).flatten().map(|room| room.at);
             may_reserve &= reservation.is_none();

@@ -3,8 +3,8 @@
 //! The queue that is served last gives first, and of its tasks those that lose the least: copies, then what has done the least
 //! since its last checkpoint. The minimum of a gang goes as one. Then, backwards, whatever need not go stays.
 
-use super::books::{Claim, Given};
-use super::scheduler::{Ask, Scheduler};
+use super::batch_ledger::{Assignment, Claim};
+use super::scheduler::{Scheduler, TaskRequest};
 use crate::world::World;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
@@ -12,11 +12,11 @@ use switchyard_base::order::Sort as _;
 use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 /// Tasks that go together, with the processor time that they lose.
-type Victims = (u128, Vec<Given>);
+type Victims = (u128, Vec<Assignment>);
 
 impl Scheduler<'_> {
     /// The room that a job may take from other queues; `None` when that is not enough.
-    pub fn claim(&mut self, ask: Ask) -> Option<Claim> {
+    pub fn claim(&mut self, ask: TaskRequest) -> Option<Claim> {
         let (own, count) = (self.batch.plan.queue_of[ask.job], ask.count as u64);
         let (mut room, mut usage, mut taken) = (self.room.clone(), self.usage.clone(), Vec::new());
         let mut candidates: Vec<Option<Vec<Victims>>> = vec![None; self.batch.plan.served.len()];
@@ -60,7 +60,7 @@ impl Scheduler<'_> {
                 self.wake = self.wake.min(self.now + Duration::SECOND);
                 continue;
             }
-            let loss = |given: &Given| {
+            let loss = |given: &Assignment| {
                 let ran = self.now.since(given.since);
                 u128::from(ran.saturating_sub(stage.saved(ran)).0)
                     * u128::from(given.need.cpu)
@@ -83,11 +83,11 @@ impl World {
     /// Marks the victims of a claim.
     pub(super) fn stake(&mut self, control: ReplicaId, mut claim: Claim, sink: &mut AnySink<'_>) {
         let reclaimed = JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
-        let cause = self.tell_job(sink, Site::Control(control), None, reclaimed);
+        let cause = self.emit_job(sink, Site::Control(control), None, reclaimed);
         let batch = self.batch_mut();
         batch.counts.preempted += claim.victims.len() as u64;
         claim.victims.order_by_key(|task| *task);
-        let books = batch.books_mut(control);
+        let books = batch.batch_ledger_mut(control);
         let given = books.jobs.iter_mut().flat_map(|job| &mut job.given);
         given.filter(|given| claim.victims.binary_search(&given.task).is_ok()).for_each(|given| given.stop(cause));
         books.claim = Some(claim);

@@ -7,7 +7,7 @@
 //! Without latency a message is handled within its sending, so [`Scheduler`] decides one step from the books as they are, and
 //! the world takes it before the next is decided.
 
-use super::books::{Books, Claim};
+use super::batch_ledger::{BatchLedger, Claim};
 use super::plan::Stage;
 use super::{Batch, Member};
 use crate::progress::Cause;
@@ -18,7 +18,7 @@ use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
 use switchyard_base::order::Sort as _;
 use switchyard_base::pending::TimerId;
 use switchyard_policies::batch::hierarchy::{Amounts, Usage};
-use switchyard_policies::batch::room::{Reservation, Room};
+use switchyard_policies::batch::room::{FreeCapacity, Reservation};
 use switchyard_scenario::GangAdmission;
 use switchyard_trace::trace::{AnySink, JobEvent, Rule, Site};
 
@@ -28,11 +28,11 @@ const WINDOW: usize = 4_096;
 /// One look at the books.
 pub(super) struct Scheduler<'a> {
     pub batch: &'a Batch,
-    pub books: &'a Books,
+    pub books: &'a BatchLedger,
     dispatcher: &'a Dispatcher,
     pub now: Time,
     /// What is free and not held for a gang.
-    pub room: Room,
+    pub room: FreeCapacity,
     pub usage: Usage<'a>,
     /// Jobs that pass up nodes without their input.
     passing: Vec<usize>,
@@ -42,14 +42,14 @@ pub(super) struct Scheduler<'a> {
 
 /// What a job asks for: so many tasks at once.
 #[derive(Clone, Copy)]
-pub(super) struct Ask {
+pub(super) struct TaskRequest {
     pub job: usize,
     pub count: usize,
     /// Of each task.
     pub need: Resources,
 }
 
-impl Ask {
+impl TaskRequest {
     pub fn total(&self) -> Amounts {
         self.need.amounts::<i64>().map(|amount| amount * self.count as i64)
     }
@@ -59,7 +59,7 @@ pub(super) enum Step {
     /// Tasks of a job get their nodes.
     Place(usize, Vec<(TaskId, NodeId)>),
     /// A gang holds room on one more node.
-    Hold(Ask, NodeId),
+    Hold(TaskRequest, NodeId),
     Reclaim(Claim),
 }
 
@@ -73,14 +73,14 @@ impl Batch {
 
 impl Dispatcher {
     /// What is free on the nodes that take tasks.
-    fn room(&self) -> Room {
+    fn room(&self) -> FreeCapacity {
         let rule = self.rule(&Resources::default());
-        Room(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
+        FreeCapacity(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
     }
 }
 
 impl<'a> Scheduler<'a> {
-    pub fn new(batch: &'a Batch, books: &'a Books, dispatcher: &'a Dispatcher, now: Time) -> Self {
+    pub fn new(batch: &'a Batch, books: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
         let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
         let total = up.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|it| sum[it] + node[it]));
         let room = dispatcher.room();
@@ -105,7 +105,7 @@ impl<'a> Scheduler<'a> {
     }
 
     /// `None` for a job that has nothing to start.
-    pub fn ask(&self, job: usize) -> Option<Ask> {
+    pub fn ask(&self, job: usize) -> Option<TaskRequest> {
         let (books, progress) = (&self.books.jobs[job], &self.batch.jobs[job]);
         books.waiting.front()?;
         let missing = self.stage(job).gang.saturating_sub(progress.done);
@@ -114,12 +114,12 @@ impl<'a> Scheduler<'a> {
             0 => missing,
             _ => return None, // a broken gang, whose members are on their way back
         };
-        (books.waiting.len() >= count).then(|| Ask { job, count, need: self.need(job) })
+        (books.waiting.len() >= count).then(|| TaskRequest { job, count, need: self.need(job) })
     }
 
     /// What jobs ask for and their queues may hold, in the order in which they are served. A job that waits for its queue to
     /// fall below its `max` is not passed within that queue, unless every job may pass.
-    pub fn asks(&self) -> Vec<Ask> {
+    pub fn asks(&self) -> Vec<TaskRequest> {
         let (plan, mut asks) = (&self.batch.plan, Vec::new());
         for queue in self.usage.order() {
             for ask in plan.served[queue].iter().filter_map(|job| self.ask(*job)) {
@@ -186,12 +186,12 @@ impl<'a> Scheduler<'a> {
     }
 
     /// Whether it would fit if no task of a job ran. One that would not holds no other back.
-    fn could_fit(&self, ask: Ask) -> bool {
+    fn could_fit(&self, ask: TaskRequest) -> bool {
         self.reserve(&[ask]).is_some()
     }
 
     /// Room for the first of these that will ever have some.
-    pub fn reserve(&self, blocked: &[Ask]) -> Option<Reservation> {
+    pub fn reserve(&self, blocked: &[TaskRequest]) -> Option<Reservation> {
         blocked.iter().find_map(|ask| {
             let given = self.books.jobs.iter().flat_map(|job| &job.given);
             let ending = given.map(|given| (given.end.max(self.now), given.node, given.need)).collect();
@@ -209,7 +209,7 @@ impl<'a> Scheduler<'a> {
         &self,
         (task, need): (TaskId, &Resources),
         among: &mut dyn Iterator<Item = NodeId>,
-        room: &Room,
+        room: &FreeCapacity,
         reservation: Option<&Reservation>,
     ) -> Option<NodeId> {
         let is_allowed = |node: &NodeId| {
@@ -221,12 +221,12 @@ impl<'a> Scheduler<'a> {
     /// Nodes for all that a job asks for, or for none.
     fn choose(
         &mut self,
-        ask: Ask,
+        ask: TaskRequest,
         mut reservation: Option<Reservation>,
         may_pass: bool,
     ) -> Option<Vec<(TaskId, NodeId)>> {
         let (stage, books, need) = (self.stage(ask.job), &self.books.jobs[ask.job], &ask.need);
-        let local = |(task, index): (TaskId, usize), room: &Room, reservation: Option<&Reservation>| {
+        let local = |(task, index): (TaskId, usize), room: &FreeCapacity, reservation: Option<&Reservation>| {
             self.node_for((task, need), &mut stage.holders(index).iter().copied(), room, reservation)
         };
         if ask.count == 1 && !stage.holders(0).is_empty() {
@@ -256,7 +256,7 @@ impl<'a> Scheduler<'a> {
     }
 
     /// A gang that is placed one by one holds one more place, or starts on those that it has.
-    fn hold(&self, ask: Ask) -> Option<Step> {
+    fn hold(&self, ask: TaskRequest) -> Option<Step> {
         let books = &self.books.jobs[ask.job];
         if books.holds.len() < ask.count {
             return Some(Step::Hold(ask, self.room.widest(&mut self.room.nodes(), &ask.need)?));
@@ -296,7 +296,7 @@ impl World {
         let books = self.batch().books.get(control.index()).filter(|books| !books.jobs.is_empty())?;
         let scheduler = Scheduler::new(self.batch(), books, dispatcher, self.now);
         let is_asked = (0..books.jobs.len()).any(|job| scheduler.ask(job).is_some());
-        let is_short = |ask: &Ask| {
+        let is_short = |ask: &TaskRequest| {
             scheduler.room.count(&ask.need) < ask.count.saturating_sub(books.jobs[ask.job].holds.len()) as u64
         };
         let holders = books.jobs.iter().filter(|job| !job.holds.is_empty()).count();
@@ -313,7 +313,7 @@ impl World {
         if self.plane.is_some() && !self.controls[control.index()].serving {
             return;
         }
-        self.batch_mut().books_mut(control);
+        self.batch_mut().batch_ledger_mut(control);
         self.withdraw_cancelled(control, sink);
         self.stop_broken_gangs(control, sink);
         self.drop_stale_holds(control);
@@ -323,7 +323,7 @@ impl World {
             let mut scheduler = self.scheduler(control);
             let step = scheduler.next();
             let Scheduler { passing, wake: again, .. } = scheduler;
-            let (now, books) = (self.now, self.batch_mut().books_mut(control));
+            let (now, books) = (self.now, self.batch_mut().batch_ledger_mut(control));
             for job in passing {
                 books.jobs[job].passing.get_or_insert(now);
             }
@@ -334,7 +334,7 @@ impl World {
                     let holds = &mut books.jobs[ask.job].holds;
                     holds.push(node);
                     let (job, held, needed) = (ask.job as u16, holds.len() as u32, ask.count as u32);
-                    self.tell_job(sink, Site::Control(control), None, JobEvent::GangHolding { job, held, needed });
+                    self.emit_job(sink, Site::Control(control), None, JobEvent::GangHolding { job, held, needed });
                 }
                 Some(Step::Reclaim(claim)) => {
                     self.stake(control, claim, sink);
@@ -360,7 +360,7 @@ impl World {
         let mut room = self.controls[control.index()].dispatcher.room();
         let scheduler = self.scheduler(control);
         let asks: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.ask(job)).collect();
-        for (books, ask) in self.batch_mut().books_mut(control).jobs.iter_mut().zip(asks) {
+        for (books, ask) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(asks) {
             books.holds.truncate(ask.filter(|ask| ask.count > 1).map_or(0, |ask| ask.count));
             books.holds.retain(|node| ask.is_some_and(|ask| room.take(*node, &ask.need)));
         }
@@ -368,12 +368,12 @@ impl World {
 
     fn place_members(&mut self, control: ReplicaId, job: usize, places: &[(TaskId, NodeId)], sink: &mut AnySink<'_>) {
         let admitted = JobEvent::GangAdmitted { job: job as u16, members: places.len() as u32 };
-        let cause = (places.len() > 1).then(|| self.tell_job(sink, Site::Control(control), None, admitted)).flatten();
+        let cause = (places.len() > 1).then(|| self.emit_job(sink, Site::Control(control), None, admitted)).flatten();
         for &(task, node) in places {
             let batch = self.batch_mut();
             let is_local =
                 batch.member(task).is_some_and(|it| batch.plan.stages[job][it.stage].holders(it.index).contains(&node));
-            let Books { jobs, copies, claim } = batch.books_mut(control);
+            let BatchLedger { jobs, copies, claim } = batch.batch_ledger_mut(control);
             let books = &mut jobs[job];
             match books.waiting.binary_search_by_key(&task, |(task, _)| *task) {
                 Ok(place) => drop(books.waiting.remove(place)),
@@ -387,7 +387,7 @@ impl World {
                 self.controls[control.index()].dispatcher.mark_eligible(&item.demand);
             }
             let need = self.controls[control.index()].dispatcher.need(&item.demand);
-            self.book_member(control, task, node, need);
+            self.record_member(control, task, node, need);
             self.settle(control, &item, node, Rule::Batch, cause, sink);
         }
     }

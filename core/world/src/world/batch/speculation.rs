@@ -34,7 +34,7 @@ impl World {
         let processors: f64 = in_service().map(|worker| f64::from(worker.own.capacity.cpu) / 1_000.0).sum();
         let batch = self.batch_mut();
         batch.slow = slow;
-        let books = batch.books_mut(control);
+        let books = batch.batch_ledger_mut(control);
         let mut copies =
             books.copies.len() + books.jobs.iter().flat_map(|job| &job.given).filter(|it| it.is_copy).count();
         // Which nodes are slow has changed for the copies that wait.
@@ -51,7 +51,7 @@ impl World {
         for (Member { task, job, index, .. }, progress) in chosen {
             self.batch_mut().counts.copies += 1;
             let launched = JobEvent::CopyLaunched { task, progress: (progress * 100.0) as u8 };
-            let cause = self.tell_job(sink, Site::Control(control), None, launched);
+            let cause = self.emit_job(sink, Site::Control(control), None, launched);
             self.submit_member(job, index, true, cause, sink);
         }
     }

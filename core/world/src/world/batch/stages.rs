@@ -44,7 +44,7 @@ impl World {
         let (class, tasks) = (plan.stages[job][stage].class, plan.stages[job][stage].tasks.len());
         progress.slots = vec![Slot::default(); tasks];
         let began = JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
-        let cause = self.tell_job(sink, Site::Client(class), cause, began);
+        let cause = self.emit_job(sink, Site::Client(class), cause, began);
         for index in 0..tasks {
             self.submit_member(job, index, false, cause, sink);
         }
@@ -122,7 +122,7 @@ impl World {
     }
 
     fn cancel(&mut self, site: Site, task: TaskId, winner: Option<TaskId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let cause = self.tell_job(sink, site, cause, JobEvent::TaskCancelled { task, winner });
+        let cause = self.emit_job(sink, site, cause, JobEvent::TaskCancelled { task, winner });
         self.batch_mut().cancelled.push((task, cause));
     }
 
@@ -146,7 +146,7 @@ impl World {
         let Progress { stage, done, started, .. } = *progress;
         *progress = Progress { stage, done, started, ended: Some(now), failed, ..Progress::default() };
         let turnaround = now.since(batch.plan.spec.jobs[job].arrival);
-        let cause = self.tell_job(sink, site, cause, JobEvent::JobEnded { job: job as u16, turnaround, failed });
+        let cause = self.emit_job(sink, site, cause, JobEvent::JobEnded { job: job as u16, turnaround, failed });
         for task in slots.into_iter().flat_map(|slot| slot.live).flatten() {
             self.cancel(site, task, None, cause, sink);
         }

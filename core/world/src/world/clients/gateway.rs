@@ -136,7 +136,7 @@ impl Gateway {
     }
 
     /// True when the window has room for the next command of a class.
-    fn has_room(&self, class: ClassId) -> bool {
+    fn has_capacity(&self, class: ClassId) -> bool {
         let span = |session: &ClientSession| Some(session.serial + 1 - session.unanswered.first_key()?);
         self.asks.len() < WINDOW && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
     }
@@ -207,7 +207,7 @@ impl World {
             _ => None,
         };
         let Some(Plane { gateway, .. }) = self.plane.as_deref_mut() else { return };
-        match class.filter(|class| !gateway.backlog.is_empty() || !gateway.has_room(*class)) {
+        match class.filter(|class| !gateway.backlog.is_empty() || !gateway.has_capacity(*class)) {
             Some(class) => gateway.backlog.push_back((command, class, cause)),
             None => self.open_ask(command, class, cause, sink),
         }
@@ -217,7 +217,7 @@ impl World {
     fn slide_window(&mut self, sink: &mut AnySink<'_>) {
         while let Some(Plane { gateway, .. }) = self.plane.as_deref_mut()
             && let Some(&(command, class, cause)) = gateway.backlog.front()
-            && gateway.has_room(class)
+            && gateway.has_capacity(class)
         {
             gateway.backlog.pop_front();
             self.open_ask(command, Some(class), cause, sink);

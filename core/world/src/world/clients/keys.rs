@@ -46,13 +46,13 @@ impl KeyNames {
 
 /// The keys of a run, and where each was last.
 #[derive(Clone, Debug)]
-pub(in crate::world) struct KeyBook {
+pub(in crate::world) struct KeyTable {
     names: Arc<KeyNames>,
     /// By tier, for numbered and for named keys: the node that the last task of each key was given to.
     last: Vec<[Vec<Option<NodeId>>; 2]>,
 }
 
-impl KeyBook {
+impl KeyTable {
     pub fn new(names: &Arc<KeyNames>) -> Self {
         Self { names: names.clone(), last: Vec::new() }
     }

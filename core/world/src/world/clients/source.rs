@@ -14,7 +14,7 @@ use switchyard_base::dist::ArrivalSampler;
 use switchyard_base::ids::{ClassId, ContainerId, Resources, Seq, TaskId};
 use switchyard_base::pending::Rank;
 use switchyard_base::rng::Rng;
-use switchyard_policies::queue::{Item, Left};
+use switchyard_policies::queue::{Item, RemainingWork};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// A task as its client made it, and what was measured of it since.
@@ -73,7 +73,7 @@ impl Task {
             work,
             remaining: work.saturating_sub(done),
             done,
-            left: Left::of_class(left, self.class),
+            left: RemainingWork::of_class(left, self.class),
             priority: self.traits.priority,
             deadline: self.traits.deadline.map_or(Time::NEVER, |deadline| self.arrival + deadline),
             weight: self.traits.weight,

@@ -1,11 +1,11 @@
 //! Effects of committed container commands: the world records each once (metrics and the event), and the
 //! serving control node does something about it (orders, its orchestrator).
 
-use crate::ledger::{Command, ContainerCommand, ContainerRecord, Outcome, Standing, Told};
+use crate::ledger::{Command, ContainerCommand, ContainerRecord, ContainerReport, Outcome, ReportOrder};
 use crate::view::ContainerStatus;
 use crate::world::World;
-use crate::world::containers::services::Known;
-use crate::world::control::propose::Grounds;
+use crate::world::containers::services::ContainerInfo;
+use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::Body;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
@@ -19,18 +19,18 @@ impl World {
         control: ReplicaId,
         change: &ContainerCommand,
         attempt: u32,
-        grounds: Grounds,
+        proposal_contexts: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         self.measure(change);
-        self.counts.disturbed = self.now;
-        let cause = grounds.cause;
+        self.counts.last_change_at = self.now;
+        let cause = proposal_contexts.cause;
         let site = Site::Control(control);
         let kind = match *change {
             ContainerCommand::Create { container, service, replica, version } => {
                 EventKind::ContainerCreated { container, service, replica, version }
             }
-            ContainerCommand::Place { container, node } => match grounds.why {
+            ContainerCommand::Place { container, node } => match proposal_contexts.why {
                 Some(why) => EventKind::ContainerPlaced { container, node, attempt, why },
                 None => return cause,
             },
@@ -74,7 +74,7 @@ impl World {
         let container = match *change {
             ContainerCommand::Create { container, service, replica, .. } => {
                 let status = ContainerStatus::Pending;
-                services.known.push(Known { service, replica, status, since: now, restarts: 0 });
+                services.known.push(ContainerInfo { service, replica, status, since: now, restarts: 0 });
                 container
             }
             ContainerCommand::Report { container, restarts, .. } => {
@@ -139,7 +139,7 @@ impl World {
         let orchestrator = &mut self.controls[control.index()].dispatcher.orchestrator;
         orchestrator.settled(change);
         if let Some(container) = change.container() {
-            self.sync_room(control, container);
+            self.sync_reservation(control, container);
         }
         self.must_orchestrate(control, cause);
         let Outcome::Applied { .. } = outcome else { return };
@@ -150,17 +150,17 @@ impl World {
             ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeRestarted }
                 if self.is_ordered(node, container, attempt) =>
             {
-                let body = Body::Halt { term: self.office_term(control), container, attempt };
+                let body = Body::Halt { term: self.serving_term(control), container, attempt };
                 self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
             }
-            ContainerCommand::MoveShard { .. } => self.controls[control.index()].dispatcher.may_have_room(),
+            ContainerCommand::MoveShard { .. } => self.controls[control.index()].dispatcher.may_have_capacity(),
             ContainerCommand::Cordon { node, .. } => {
                 let node_control = &mut self.controls[control.index()];
                 let accepts = node_control.ledger.node(node).accepts();
                 if let Some(state) = node_control.dispatcher.nodes.get_mut(node.index()) {
                     state.up = accepts;
                 }
-                node_control.dispatcher.may_have_room();
+                node_control.dispatcher.may_have_capacity();
             }
             _ => {}
         }
@@ -187,7 +187,7 @@ impl World {
     ) {
         let Some(&record) = self.controls[control.index()].ledger.containers().get(container) else { return };
         let Some(node) = record.holds() else { return };
-        let term = self.office_term(control);
+        let term = self.serving_term(control);
         let attempt = record.attempt;
         let body = match record.stop {
             Some(_) => Body::Halt { term, container, attempt },
@@ -208,20 +208,20 @@ impl World {
         &mut self,
         control: ReplicaId,
         node: NodeId,
-        (container, attempt, state): (ContainerId, u32, Told),
+        (container, attempt, state): (ContainerId, u32, ContainerReport),
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let containers = self.controls[control.index()].ledger.containers();
         let standing = containers.standing(container, node, attempt, state.serial);
-        let Told { status, restarts, serial } = state;
+        let ContainerReport { status, restarts, serial } = state;
         let command =
             Command::Container(ContainerCommand::Report { container, node, attempt, status, restarts, serial });
-        if standing == Standing::News {
-            return self.propose(control, command, Grounds::of(cause), sink);
+        if standing == ReportOrder::News {
+            return self.propose(control, command, ProposalContext::of(cause), sink);
         }
-        if standing == Standing::Stale && !state.status.is_over() && state.status != ContainerStatus::Pending {
-            let term = self.office_term(control);
+        if standing == ReportOrder::Stale && !state.status.is_over() && state.status != ContainerStatus::Pending {
+            let term = self.serving_term(control);
             let body = Body::Halt { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
         }
@@ -260,7 +260,7 @@ impl World {
                 lost.push((container, attempt));
             }
             let command = Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
-            self.propose(control, command, Grounds::of(cause), sink);
+            self.propose(control, command, ProposalContext::of(cause), sink);
         }
         if reason == Displaced::NodeLost {
             self.expect_evictions(control, node, Time::ZERO);
@@ -277,7 +277,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let lost = std::mem::take(&mut self.controls[control.index()].dispatcher.members[node.index()].lost);
-        let term = self.office_term(control);
+        let term = self.serving_term(control);
         for (container, attempt) in lost {
             let body = Body::Halt { term, container, attempt };
             self.send(Site::Control(control), Site::Worker(node), body, cause, sink);

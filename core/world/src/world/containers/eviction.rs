@@ -4,7 +4,7 @@
 //! Kubernetes: a new leader does not begin to count anew.
 
 use crate::ledger::{Command, ContainerCommand};
-use crate::world::control::propose::Grounds;
+use crate::world::control::propose::ProposalContext;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, ReplicaId, ServiceId};
@@ -58,7 +58,7 @@ impl World {
         for (container, attempt) in over {
             self.controls[control.index()].dispatcher.members[node.index()].lost.push((container, attempt));
             let change = ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeLost };
-            self.propose(control, Command::Container(change), Grounds::default(), sink);
+            self.propose(control, Command::Container(change), ProposalContext::default(), sink);
         }
         self.expect_evictions(control, node, Time(self.now.0 + 1));
         self.must_orchestrate(control, None);

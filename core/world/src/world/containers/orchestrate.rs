@@ -17,7 +17,7 @@ mod spot;
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::ProtectedView;
 use crate::world::World;
-use crate::world::control::propose::Grounds;
+use crate::world::control::propose::ProposalContext;
 use crate::world::scheduler::explain::Attempt;
 pub(in crate::world) use gate::Census;
 use plan::{Plan, Step};
@@ -25,7 +25,7 @@ pub(in crate::world) use spot::Round;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
-use switchyard_trace::trace::{AnySink, CANDIDATES, EventKind, Rule, Site, Verdict, Why};
+use switchyard_trace::trace::{AnySink, CANDIDATES, DecisionReason, EventKind, Rule, Site, Verdict};
 
 /// The most rounds of decisions in one go: more than any scenario has waves, versions and nodes to see to.
 const ROUNDS: u32 = 100_000;
@@ -77,7 +77,7 @@ impl World {
             let cause = orchestrator.cause;
             self.sort_daemons();
             let mut plan = self.plan(control);
-            self.tell_obstacles(control, &mut plan, cause, sink);
+            self.emit_obstacles(control, &mut plan, cause, sink);
             let steps = plan.steps;
             if steps.is_empty() {
                 self.controls[control.index()].dispatcher.orchestrator.cause = None;
@@ -88,18 +88,19 @@ impl World {
             }
             let round = plan.round;
             for Step { change, attempt } in steps {
-                let mut grounds = Grounds::of(cause);
+                let mut proposal_contexts = ProposalContext::of(cause);
                 if let ContainerCommand::Place { container, node } = change {
-                    self.reserve_room(control, container, node);
+                    self.reserve_capacity(control, container, node);
                     if sink.on
                         && let Some((round, attempt)) = round.as_ref().zip(attempt)
                     {
-                        grounds.why = Some(Why { rule: Rule::Kube, among: round.nodes().len() as u32 });
+                        proposal_contexts.why =
+                            Some(DecisionReason { rule: Rule::Kube, among: round.nodes().len() as u32 });
                         self.why = round.compared(attempt);
                         self.attempt = Some(Attempt::Container { round: Arc::clone(round), attempt });
                     }
                 }
-                self.propose(control, Command::Container(change), grounds, sink);
+                self.propose(control, Command::Container(change), proposal_contexts, sink);
             }
         }
     }
@@ -109,7 +110,7 @@ impl World {
         Some(self.setup.services[record.service.index()].demand)
     }
 
-    fn reserve_room(&mut self, control: ReplicaId, container: ContainerId, node: NodeId) {
+    fn reserve_capacity(&mut self, control: ReplicaId, container: ContainerId, node: NodeId) {
         let Some(demand) = self.demand_of(control, container) else { return };
         let dispatcher = &mut self.controls[control.index()].dispatcher;
         let Some(state) = dispatcher.nodes.get_mut(node.index()) else { return };
@@ -123,7 +124,7 @@ impl World {
     }
 
     /// Brings the room that a container holds to what is recorded of it.
-    pub(in crate::world) fn sync_room(&mut self, control: ReplicaId, container: ContainerId) {
+    pub(in crate::world) fn sync_reservation(&mut self, control: ReplicaId, container: ContainerId) {
         let record = self.controls[control.index()].ledger.containers().get(container);
         let holds = record.and_then(|record| record.holds());
         let dispatcher = &mut self.controls[control.index()].dispatcher;
@@ -134,10 +135,10 @@ impl World {
         if let Some((node, demand)) = held {
             dispatcher.orchestrator.held.remove(&container);
             dispatcher.nodes[node.index()].free.give(&demand);
-            dispatcher.may_have_room();
+            dispatcher.may_have_capacity();
         }
         if let Some(node) = holds {
-            self.reserve_room(control, container, node);
+            self.reserve_capacity(control, container, node);
         }
     }
 
@@ -146,13 +147,13 @@ impl World {
         let containers = self.controls[control.index()].ledger.containers().iter();
         let all: Vec<_> = containers.map(|(container, _)| container).collect();
         for container in all {
-            self.sync_room(control, container);
+            self.sync_reservation(control, container);
         }
         self.must_orchestrate(control, None);
     }
 
     /// Tells what cannot be done for now and could be before, or could not for other reasons.
-    fn tell_obstacles(&mut self, control: ReplicaId, plan: &mut Plan, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn emit_obstacles(&mut self, control: ReplicaId, plan: &mut Plan, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let site = Site::Control(control);
         if let Some(blocked) = plan.blocked.take() {
             let orchestrator = &mut self.controls[control.index()].dispatcher.orchestrator;
@@ -175,7 +176,7 @@ impl World {
                     let round = Arc::clone(round);
                     Attempt::Container { round, attempt: *attempt }
                 });
-                let why = Why { rule: Rule::Kube, among: compared.len() as u32 };
+                let why = DecisionReason { rule: Rule::Kube, among: compared.len() as u32 };
                 self.emit(sink, site, cause, EventKind::ContainerUnplaced { container, why });
             }
             now.insert(container, counts);

@@ -100,7 +100,7 @@ pub(in crate::world) struct Failing {
 
 /// What is known of a container besides what the ledger says. Kept after its end, for its name.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Known {
+pub(in crate::world) struct ContainerInfo {
     pub service: ServiceId,
     pub replica: u16,
     pub status: ContainerStatus,
@@ -123,7 +123,7 @@ pub(in crate::world) struct Services {
     /// By service, its versions by their numbers: 0 is that of the scenario.
     pub versions: Vec<Vec<Version>>,
     /// By container.
-    pub known: Vec<Known>,
+    pub known: Vec<ContainerInfo>,
     /// By service.
     pub measured: Vec<Measured>,
     pub displaced: u64,
@@ -275,7 +275,7 @@ impl World {
     }
 
     /// Takes the services into the ledger of a world that begins, with the containers that are there already.
-    pub(in crate::world) fn found_services(&mut self) {
+    pub(in crate::world) fn init_services(&mut self) {
         if self.services.is_empty() {
             return;
         }
@@ -290,7 +290,7 @@ impl World {
             ..ServiceRecord::default()
         };
         let records = (0..).zip(&self.setup.services).map(record).collect();
-        self.controls[0].ledger.found_services(records);
+        self.controls[0].ledger.init_services(records);
         if self.setup.services.iter().any(|setup| !setup.spec.placed_on.is_empty()) {
             self.adopt_all();
         }
@@ -310,13 +310,13 @@ impl World {
                     (true, None) => continue, // it is made with the others that are missing
                     (false, _) => place + 1,
                 };
-                let node = node.filter(|node| self.has_room(*node, of));
+                let node = node.filter(|node| self.has_capacity(*node, of));
                 let container = self.controls[0].ledger.adopt(service, replica, node);
                 let status = if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
-                self.services.known.push(Known { service, replica, status, since: self.now, restarts: 0 });
+                self.services.known.push(ContainerInfo { service, replica, status, since: self.now, restarts: 0 });
                 if let Some(node) = node {
                     self.settle_in(node, container, (service, replica));
-                    self.sync_room(ReplicaId(0), container);
+                    self.sync_reservation(ReplicaId(0), container);
                 }
             }
             if !of.spec.placed_on.is_empty() && self.is_ready(service) {
@@ -326,7 +326,7 @@ impl World {
     }
 
     /// Whether a node can have one more container of a service beside those that were put there.
-    fn has_room(&self, node: NodeId, of: &ServiceSetup) -> bool {
+    fn has_capacity(&self, node: NodeId, of: &ServiceSetup) -> bool {
         let Worker { marks, agent, own, .. } = &self.workers[node.index()];
         let taken = |name: &String| -> u64 {
             let services = agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);

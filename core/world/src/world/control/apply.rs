@@ -6,7 +6,7 @@
 
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::world::control::node::{Draft, Reason, Replica};
-use crate::world::control::propose::Grounds;
+use crate::world::control::propose::ProposalContext;
 use crate::world::faults::inject::READS;
 use crate::world::{Timer, World};
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::pending::Rank;
 use switchyard_consensus::{Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term};
-use switchyard_trace::trace::{AnySink, Candidate, EventKind, Rule, Site, Why};
+use switchyard_trace::trace::{AnySink, Candidate, DecisionReason, EventKind, Rule, Site};
 
 /// How long drafts wait before they are offered again to a leader that would not take them.
 const REFUSED_RETRY: Duration = Duration::from_millis(20);
@@ -22,15 +22,18 @@ const REFUSED_RETRY: Duration = Duration::from_millis(20);
 impl Replica {
     /// The request for the drafts that the protocol has not been given, and the cause of the first.
     fn proposals(&self) -> (Request<Command, Arc<Ledger>>, Option<Seq>) {
-        let proposal =
-            |(id, draft): (_, &Draft)| Proposal { id, stamp: draft.reason.grounds.stamp, command: draft.command };
+        let proposal = |(id, draft): (_, &Draft)| Proposal {
+            id,
+            stamp: draft.reason.proposal_contexts.stamp,
+            command: draft.command,
+        };
         let mut drafts = self.drafts.iter_from(RequestId(self.given));
         let first = drafts.next();
         let request = match first.filter(|(id, _)| id.0 + 1 == self.next_draft) {
             Some(only) => Request::Propose(proposal(only)),
             None => Request::ProposeAll(first.into_iter().chain(drafts).map(proposal).collect()),
         };
-        (request, first.and_then(|(_, draft)| draft.reason.grounds.cause))
+        (request, first.and_then(|(_, draft)| draft.reason.proposal_contexts.cause))
     }
 }
 
@@ -105,7 +108,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let serving = self.controls[control.index()].serving;
-        let mut grounds = Grounds::default();
+        let mut proposal_contexts = ProposalContext::default();
         if let Some(reason) = self.observe(index, term) {
             let mut outcome = outcome;
             if let Some(plane) = &mut self.plane {
@@ -120,20 +123,21 @@ impl World {
                     plane.books.record(stamp, index, command);
                 }
             }
-            cause = reason.grounds.cause.or(cause);
-            grounds = Grounds { cause, stamp, ..reason.grounds };
+            cause = reason.proposal_contexts.cause.or(cause);
+            proposal_contexts = ProposalContext { cause, stamp, ..reason.proposal_contexts };
             if sink.on {
-                grounds.why = grounds.why.or(Some(Why { rule: Rule::Inherited, among: 0 }));
+                proposal_contexts.why =
+                    proposal_contexts.why.or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
                 self.recall_candidates(reason.compared);
                 self.attempt = reason.attempt;
             }
-            cause = self.note(control, command, outcome, grounds, sink).or(cause);
+            cause = self.note(control, command, outcome, proposal_contexts, sink).or(cause);
         }
         if serving {
             if let Command::Write { .. } = command {
                 self.note_answer((index, term));
             }
-            self.follow(control, command, outcome, grounds, cause, sink);
+            self.follow(control, command, outcome, proposal_contexts, cause, sink);
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
                 self.take_back(control, task, node, cause, sink);
             }
@@ -147,8 +151,8 @@ impl World {
 
     /// Something is to be recorded: it waits until everything of this instant has happened.
     #[inline(never)]
-    pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, grounds: Grounds) {
-        let reason = Reason { grounds, compared: self.put_candidates_aside(), attempt: self.attempt.take() };
+    pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, proposal_contexts: ProposalContext) {
+        let reason = Reason { proposal_contexts, compared: self.put_candidates_aside(), attempt: self.attempt.take() };
         let node = &mut self.controls[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);

@@ -46,7 +46,7 @@ impl World {
             Command::Finish { task, attempt, .. } | Command::Return { task, attempt, .. } => (task, attempt),
             _ => return false,
         };
-        let mark = Some((self.office_term(control), attempt));
+        let mark = Some((self.serving_term(control), attempt));
         let is_known = self.tasks.get_mut(task).is_some_and(|task| std::mem::replace(&mut task.proposed, mark) == mark);
         is_known && self.is_congested(control)
     }

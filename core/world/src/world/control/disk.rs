@@ -19,7 +19,7 @@ pub(in crate::world) struct Disk {
     pub full: bool,
     /// How long it takes to make a write durable, or to say so.
     pub sync: Duration,
-    lie: Option<Box<Lie>>,
+    lie: Option<Box<UnsyncedWrites>>,
     /// Writes that it had called durable, and lost.
     pub forgotten: u32,
     /// Entries that it has corrupted, ascending. `storage` changes when they are read.
@@ -32,7 +32,7 @@ pub(in crate::world) struct Disk {
 
 /// What a disk that lies has besides.
 #[derive(Clone)]
-struct Lie {
+struct UnsyncedWrites {
     /// The most writes that are not durable.
     most: usize,
     /// What really is.
@@ -84,7 +84,7 @@ impl Disk {
         match &mut self.lie {
             None if most > 0 => {
                 let durable = self.storage.clone();
-                self.lie = Some(Box::new(Lie { most, durable, claimed: VecDeque::new() }));
+                self.lie = Some(Box::new(UnsyncedWrites { most, durable, claimed: VecDeque::new() }));
             }
             None => {}
             Some(_) if most == 0 => self.lie = None,
@@ -123,7 +123,7 @@ impl Disk {
     }
 }
 
-impl Lie {
+impl UnsyncedWrites {
     #[cold]
     fn claim(&mut self, write: &Write) {
         self.claimed.push_back(write.clone());

@@ -143,7 +143,7 @@ impl World {
                 _ => has_rest = true,
             }
         }
-        self.check_office(control, cause, sink);
+        self.check_leadership(control, cause, sink);
         let Some(replica) = self.controls[control.index()].replica.as_ref().filter(|_| has_rest) else {
             return out.clear();
         };
@@ -227,7 +227,7 @@ impl World {
                     self.send_packet(control, to, Content::Protocol(P::any_message(message)), cause, sink);
                 }
                 Effect::Apply { first, entries } => self.apply_entries(control, first, &entries, cause, sink),
-                Effect::Lead { term } => self.take_office(control, term, cause, sink),
+                Effect::Lead { term } => self.start_serving(control, term, cause, sink),
                 Effect::Restore { index, state } => self.controls[control.index()].restore(index, &state),
                 Effect::TakeSnapshot { index } => snapshot = Some(self.controls[control.index()].snapshot(index)),
                 Effect::Respond(_) | Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}

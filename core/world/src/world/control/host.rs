@@ -64,7 +64,7 @@ pub(in crate::world) struct Plane {
     /// What was recorded when each read was asked, by its number.
     pub reads: Vec<Index>,
     /// By worker.
-    pub posts: Vec<crate::world::workers::reports::Post>,
+    pub posts: Vec<crate::world::workers::reports::ReportOutbox>,
 }
 
 impl World {
@@ -97,7 +97,7 @@ impl World {
             recovering: ReplicaSet::EMPTY,
             goal: None,
             reads: Vec::new(),
-            posts: vec![crate::world::workers::reports::Post::default(); self.workers.len()],
+            posts: vec![crate::world::workers::reports::ReportOutbox::default(); self.workers.len()],
         };
         self.plane = Some(Box::new(plane));
         self.network.common_seed = scenario.compare.as_ref().map(|_| seed);

@@ -26,7 +26,7 @@ const BEHIND: usize = 1_024;
 
 /// Something that a node will get to later.
 #[derive(Clone)]
-pub(in crate::world) enum Mail {
+pub(in crate::world) enum DeferredInput {
     Envelope(Envelope),
     Packet {
         from: ReplicaId,
@@ -58,7 +58,7 @@ impl Replica {
 
     /// What was set anew while it waited costs no time.
     fn skip_moot_timers(&mut self) {
-        while let Some(&Mail::Timer { place, id }) = self.inbox.front()
+        while let Some(&DeferredInput::Timer { place, id }) = self.inbox.front()
             && !self.is_set(place, id)
         {
             self.inbox.pop_front();
@@ -86,7 +86,7 @@ impl World {
     }
 
     /// Something reached a control node that is up, and has room for it.
-    pub(in crate::world) fn receive(&mut self, control: ReplicaId, mail: Mail, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn receive(&mut self, control: ReplicaId, mail: DeferredInput, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         if replica.reads_at_once() {
             return self.read(control, mail, sink);
@@ -109,8 +109,8 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         match self.reads_at_once(control) {
-            true => self.on_mail(control, envelope.from, &envelope.body, envelope.cause, sink),
-            false => self.receive(control, Mail::Envelope(*envelope), sink),
+            true => self.on_control_input(control, envelope.from, &envelope.body, envelope.cause, sink),
+            false => self.receive(control, DeferredInput::Envelope(*envelope), sink),
         }
     }
 
@@ -126,18 +126,20 @@ impl World {
     ) {
         match self.reads_at_once(control) {
             true => self.step_on_message([from, control], message, cause, sink),
-            false => self.receive(control, Mail::Packet { from, message, cause }, sink),
+            false => self.receive(control, DeferredInput::Packet { from, message, cause }, sink),
         }
     }
 
-    fn read(&mut self, control: ReplicaId, mail: Mail, sink: &mut AnySink<'_>) {
+    fn read(&mut self, control: ReplicaId, mail: DeferredInput, sink: &mut AnySink<'_>) {
         match mail {
-            Mail::Envelope(Envelope { from, ref body, cause, .. }) => self.on_mail(control, from, body, cause, sink),
-            Mail::Packet { from, message, cause } => {
+            DeferredInput::Envelope(Envelope { from, ref body, cause, .. }) => {
+                self.on_control_input(control, from, body, cause, sink)
+            }
+            DeferredInput::Packet { from, message, cause } => {
                 self.step_on_message([from, control], message, cause, sink);
             }
-            Mail::Repair { from, repair, cause } => self.on_repair(control, from, *repair, cause, sink),
-            Mail::Timer { place, id } => {
+            DeferredInput::Repair { from, repair, cause } => self.on_repair(control, from, *repair, cause, sink),
+            DeferredInput::Timer { place, id } => {
                 let replica = self.controls[control.index()].replica.as_ref();
                 if replica.is_some_and(|replica| replica.is_set(place, id)) {
                     self.fire(control, place, sink);
@@ -160,9 +162,9 @@ impl World {
     fn attend(&mut self, control: ReplicaId) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         replica.skip_moot_timers();
-        let idle = replica.attends == TimerId::NONE && !replica.inbox.is_empty();
+        let idle = replica.busy_until == TimerId::NONE && !replica.inbox.is_empty();
         if idle && replica.is_ready() && !replica.delay.is_zero() {
-            replica.attends = self.pending.set(self.now + replica.delay, Rank::Timer, Timer::Attend(control));
+            replica.busy_until = self.pending.set(self.now + replica.delay, Rank::Timer, Timer::Attend(control));
         }
     }
 
@@ -170,7 +172,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_attended(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
-        replica.attends = TimerId::NONE;
+        replica.busy_until = TimerId::NONE;
         if !replica.is_ready() {
             return; // whatever makes it ready lets it read on
         }
@@ -185,7 +187,7 @@ impl World {
     pub(in crate::world) fn slow_control(&mut self, control: ReplicaId, delay: Duration, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         replica.delay = delay;
-        self.pending.cancel(std::mem::replace(&mut replica.attends, TimerId::NONE));
+        self.pending.cancel(std::mem::replace(&mut replica.busy_until, TimerId::NONE));
         self.emit(sink, Site::Control(control), None, EventKind::ReplicaSlowed { delay });
         self.read_on(control, sink);
     }
@@ -200,7 +202,7 @@ impl World {
             return self.fire(control, place, sink);
         }
         if !replica.delay.is_zero() {
-            replica.inbox.push_back(Mail::Timer { place, id: set.id });
+            replica.inbox.push_back(DeferredInput::Timer { place, id: set.id });
             return self.attend(control);
         }
         if !ready {

@@ -70,7 +70,7 @@ impl ControlNode {
         for (member, before) in dispatcher.members.iter_mut().zip(&before.members) {
             member.last_heard = (before.last_heard + deaf).min(now);
         }
-        if term == replica.office && choices == Lapse::choices(&self.ledger) {
+        if term == replica.leadership && choices == Lapse::choices(&self.ledger) {
             let Dispatcher { balancer, predictor, rng, .. } = before;
             (dispatcher.balancer, dispatcher.predictor, dispatcher.rng) = (balancer, predictor, rng);
         }

@@ -12,7 +12,7 @@ use crate::ledger::{Command, ContainerCommand};
 use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::lapse::Lapse;
-use crate::world::control::propose::Grounds;
+use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::Body;
 use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::scheduler::policies::Choice;
@@ -27,7 +27,7 @@ impl World {
     /// A dispatcher with nothing in it, under the policies that a node's ledger has in force.
     fn new_dispatcher(&self, control: ReplicaId) -> Dispatcher {
         let ledger = &self.controls[control.index()].ledger;
-        let mut policies = self.regime.policies.clone();
+        let mut policies = self.active_policies.policies.clone();
         let chosen = |family| ledger.policy(family).and_then(|choice| self.choices.get(choice as usize));
         match chosen(PolicyFamily::Queue) {
             Some(Choice::Queue(policy)) => policies.queue = policy.clone(),
@@ -68,11 +68,16 @@ impl World {
 
     /// A node that serves and does not lead any more, or leads in another term, stops serving.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn check_office(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn check_leadership(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let node = &mut self.controls[control.index()];
         let Some(replica) = &mut node.replica else { return };
-        if node.serving && !replica.leads_in(replica.office) {
-            self.leave_office(control, cause, sink);
+        if node.serving && !replica.leads_in(replica.leadership) {
+            self.step_down(control, cause, sink);
         } else if replica.lapse.is_some() && !replica.is_primary(control) {
             replica.lapse = None;
         }
@@ -80,7 +85,7 @@ impl World {
 
     /// The dispatcher stops, and what it wanted recorded is dropped.
     #[cold]
-    pub(in crate::world) fn leave_office(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn step_down(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if !std::mem::take(&mut self.controls[control.index()].serving) {
             return;
         }
@@ -93,7 +98,7 @@ impl World {
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
         let is_lapse = has_leases && replica.is_primary(control);
-        let (choices, term) = (Lapse::choices(&node.ledger), replica.office);
+        let (choices, term) = (Lapse::choices(&node.ledger), replica.leadership);
         replica.lapse = is_lapse.then(|| Box::new(Lapse { dispatcher, choices, term, since: self.now }));
         replica.drafts.remove_while(|_| true);
         replica.given = replica.next_draft;
@@ -102,7 +107,7 @@ impl World {
 
     /// A leader has applied everything that leaders before it may have recorded.
     #[cold]
-    pub(in crate::world) fn take_office(
+    pub(in crate::world) fn start_serving(
         &mut self,
         control: ReplicaId,
         term: Term,
@@ -115,9 +120,9 @@ impl World {
         if !replica.leads_in(term) {
             return;
         }
-        replica.office = term;
+        replica.leadership = term;
         node.serving = true;
-        let is_renewal = self.counts.office.replace((control, term)) == Some((control, term));
+        let is_renewal = self.counts.leadership.replace((control, term)) == Some((control, term));
         match is_renewal {
             true => self.counts.renewals += 1,
             false => self.counts.offices += 1,
@@ -129,7 +134,7 @@ impl World {
         let kind = EventKind::TookOffice { term: term.0, open };
         let cause = self.emit(sink, Site::Control(control), cause, kind);
         self.rebuild(control, cause, sink);
-        let announcement = Body::Announce { term: self.office_term(control), is_renewal };
+        let announcement = Body::Announce { term: self.serving_term(control), is_renewal };
         self.send(Site::Control(control), Site::Gateway, announcement, cause, sink);
         for node in (0..self.workers.len() as u16).map(NodeId) {
             if !self.controls[control.index()].ledger.node(node).removed {
@@ -148,7 +153,7 @@ impl World {
     fn rebuild(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.controls[control.index()].dispatcher = self.new_dispatcher(control);
         if self.batch.is_some() {
-            self.open_books(control);
+            self.open_batch_ledger(control);
         }
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let record = self.controls[control.index()].ledger.node(node);
@@ -187,7 +192,7 @@ impl World {
                 continue;
             }
             let reason = if record.removed { RequeueReason::NodeRemoved } else { RequeueReason::NodeLost };
-            self.propose(control, Command::Requeue { task, attempt, reason }, Grounds::of(cause), sink);
+            self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::of(cause), sink);
         }
         let containers = self.controls[control.index()].ledger.containers().iter();
         let placed: Vec<_> = containers.filter_map(|(container, record)| Some((container, record.holds()?))).collect();
@@ -206,11 +211,11 @@ impl World {
 
     /// The term under which a node gives orders.
     #[inline]
-    pub(in crate::world) fn office_term(&self, control: ReplicaId) -> u32 {
+    pub(in crate::world) fn serving_term(&self, control: ReplicaId) -> u32 {
         if self.plane.is_none() {
             return 0;
         }
-        self.controls[control.index()].replica.as_ref().map_or(0, |replica| replica.office.0 as u32)
+        self.controls[control.index()].replica.as_ref().map_or(0, |replica| replica.leadership.0 as u32)
     }
 
     /// Notifies the proposer that its command is recorded.
@@ -251,7 +256,7 @@ impl World {
     }
 
     /// A message from a worker or the gateway arrived at a control node of a replicated control plane.
-    pub(in crate::world) fn on_mail(
+    pub(in crate::world) fn on_control_input(
         &mut self,
         control: ReplicaId,
         from: Site,
@@ -281,23 +286,23 @@ impl World {
             (Site::Gateway, Body::Ask { command, stamp }) => self.on_ask(control, command, stamp, cause, sink),
             (Site::Worker(node), Body::Heartbeat { sent }) => {
                 self.on_sign_of_life(control, node, Some(sent), cause, sink);
-                let answer = Body::Announce { term: self.office_term(control), is_renewal: false };
+                let answer = Body::Announce { term: self.serving_term(control), is_renewal: false };
                 self.send(Site::Control(control), from, answer, cause, sink);
             }
             (Site::Worker(node), Body::Hello { boot }) => {
                 self.on_sign_of_life(control, node, None, cause, sink);
-                self.record_or_ack(control, Command::Join { node, boot }, Grounds::of(cause), sink);
+                self.record_or_ack(control, Command::Join { node, boot }, ProposalContext::of(cause), sink);
             }
             (Site::Worker(node), Body::Report { task, attempt, corrupted }) => {
-                let grounds = Grounds { corrupted, ..Grounds::of(cause) };
-                self.record_or_ack(control, Command::Finish { task, node, attempt }, grounds, sink);
+                let proposal_contexts = ProposalContext { corrupted, ..ProposalContext::of(cause) };
+                self.record_or_ack(control, Command::Finish { task, node, attempt }, proposal_contexts, sink);
             }
             (Site::Worker(node), Body::State { container, attempt, state }) => {
                 self.on_state(control, node, (container, attempt, state), cause, sink);
             }
             (Site::Worker(node), Body::Returned { task, attempt, remaining, stopped }) => {
                 let command = Command::Return { task, node, attempt, remaining };
-                self.record_or_ack(control, command, Grounds { stopped, ..Grounds::of(cause) }, sink);
+                self.record_or_ack(control, command, ProposalContext { stopped, ..ProposalContext::of(cause) }, sink);
             }
             _ => {}
         }
@@ -319,7 +324,7 @@ impl World {
             }
             Admission::Fresh => {
                 if !self.is_repetition(control, &command) {
-                    self.propose(control, command, Grounds { stamp, ..Grounds::of(cause) }, sink);
+                    self.propose(control, command, ProposalContext { stamp, ..ProposalContext::of(cause) }, sink);
                 }
             }
             Admission::Duplicate(_) => {
@@ -344,17 +349,23 @@ impl World {
     }
 
     /// What changes nothing any more is answered without an entry in the log.
-    fn record_or_ack(&mut self, control: ReplicaId, command: Command, grounds: Grounds, sink: &mut AnySink<'_>) {
+    fn record_or_ack(
+        &mut self,
+        control: ReplicaId,
+        command: Command,
+        proposal_contexts: ProposalContext,
+        sink: &mut AnySink<'_>,
+    ) {
         let ledger = &self.controls[control.index()].ledger;
         if ledger.knows(&command) {
-            return self.acknowledge(control, &command, grounds.cause, sink);
+            return self.acknowledge(control, &command, proposal_contexts.cause, sink);
         }
         if let Some(current) = ledger.fences(&command) {
-            let cause = self.note_fenced(control, &command, current, grounds.cause, sink);
+            let cause = self.note_fenced(control, &command, current, proposal_contexts.cause, sink);
             return self.acknowledge(control, &command, cause, sink);
         }
         if !self.is_repetition(control, &command) {
-            self.propose(control, command, grounds, sink);
+            self.propose(control, command, proposal_contexts, sink);
         }
     }
 }

@@ -7,7 +7,7 @@
 use crate::ledger::{Command, Ledger};
 use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
-use crate::world::control::inbox::Mail;
+use crate::world::control::inbox::DeferredInput;
 use crate::world::control::lapse::Lapse;
 use crate::world::control::repair::Repairing;
 use crate::world::scheduler::dispatch::Dispatcher;
@@ -50,9 +50,9 @@ pub(in crate::world) struct Replica {
     /// How long it takes over everything that it handles; 0 unless it is slow.
     pub delay: Duration,
     /// What it has not read yet, oldest first.
-    pub inbox: VecDeque<Mail>,
+    pub inbox: VecDeque<DeferredInput>,
     /// When a slow node is done with what it is at.
-    pub attends: TimerId,
+    pub busy_until: TimerId,
     /// Timers that are set. A place is used again when its timer has fired.
     pub timers: Vec<Option<SetTimer>>,
     /// How fast its clock runs, in thousandths.
@@ -61,7 +61,7 @@ pub(in crate::world) struct Replica {
     /// How many of its election timeouts ran out.
     pub timeouts: u64,
     /// The term in which it serves, or did last.
-    pub office: Term,
+    pub leadership: Term,
     /// There while it is the primary and does not serve.
     pub lapse: Option<Box<Lapse>>,
     /// What its dispatcher and its clients want recorded, and the log has not taken yet, in order.
@@ -108,7 +108,7 @@ pub(in crate::world) struct Draft {
 /// Why a command was proposed.
 #[derive(Clone, Default)]
 pub(in crate::world) struct Reason {
-    pub grounds: crate::world::control::propose::Grounds,
+    pub proposal_contexts: crate::world::control::propose::ProposalContext,
     /// What the decision compared.
     pub compared: Vec<Candidate>,
     /// What it takes to explain it in full.
@@ -134,12 +134,12 @@ impl ControlNode {
             paused: false,
             delay: Duration::ZERO,
             inbox: VecDeque::new(),
-            attends: TimerId::NONE,
+            busy_until: TimerId::NONE,
             timers: Vec::new(),
             clock_rate: 1_000,
             rng,
             timeouts: 0,
-            office: Term(0),
+            leadership: Term(0),
             lapse: None,
             drafts: AscendingMap::default(),
             next_draft: 1,

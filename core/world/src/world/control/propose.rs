@@ -16,16 +16,16 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_consensus::{Admission, Index, Stamp, Term};
 use switchyard_trace::trace::{
-    AnySink, DiskEvent, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation, Why,
+    AnySink, DecisionReason, DiskEvent, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation,
 };
 
 /// What was known of a command when it was proposed, and matters once it is recorded.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::world) struct Grounds {
+pub(in crate::world) struct ProposalContext {
     /// The event that led to it.
     pub cause: Option<Seq>,
     /// Why it was decided so; what was compared waits in [`World::why`].
-    pub why: Option<Why>,
+    pub why: Option<DecisionReason>,
     /// Why the task is not taken in.
     pub rejects: Option<RejectReason>,
     /// Why the worker sent it back.
@@ -36,7 +36,7 @@ pub(in crate::world) struct Grounds {
     pub corrupted: bool,
 }
 
-impl Grounds {
+impl ProposalContext {
     pub fn of(cause: Option<Seq>) -> Self {
         Self { cause, ..Self::default() }
     }
@@ -51,7 +51,7 @@ impl World {
 
     /// The dispatcher that readers see.
     pub(in crate::world) fn dispatcher(&self) -> &Dispatcher {
-        let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.office);
+        let term = |node: &ControlNode| node.replica.as_ref().map(|replica| replica.leadership);
         let serving = self.controls.iter().filter(|node| node.serving).max_by_key(|node| term(node));
         &serving.unwrap_or(&self.controls[0]).dispatcher
     }
@@ -62,15 +62,15 @@ impl World {
         &mut self,
         control: ReplicaId,
         command: Command,
-        grounds: Grounds,
+        proposal_contexts: ProposalContext,
         sink: &mut AnySink<'_>,
     ) {
         if self.plane.is_some() {
-            return self.draft(control, command, grounds);
+            return self.draft(control, command, proposal_contexts);
         }
         let outcome = self.controls[control.index()].ledger.apply(&command);
-        let cause = self.note(control, &command, outcome, grounds, sink);
-        self.follow(control, &command, outcome, grounds, cause, sink);
+        let cause = self.note(control, &command, outcome, proposal_contexts, sink);
+        self.follow(control, &command, outcome, proposal_contexts, cause, sink);
     }
 
     /// A command was recorded for the first time: takes note, and returns the cause of what follows.
@@ -80,15 +80,15 @@ impl World {
         control: ReplicaId,
         command: &Command,
         outcome: Outcome,
-        grounds: Grounds,
+        proposal_contexts: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        let cause = grounds.cause;
+        let cause = proposal_contexts.cause;
         let site = Site::Control(control);
         let attempt = match outcome {
             Outcome::Applied { attempt } => attempt,
             Outcome::Fenced { current } => return self.note_fenced(control, command, current, cause, sink),
-            Outcome::Repeated => return self.note_repeated(control, command, grounds.stamp, cause, sink),
+            Outcome::Repeated => return self.note_repeated(control, command, proposal_contexts.stamp, cause, sink),
             Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
                 self.why.clear();
                 return cause;
@@ -102,7 +102,7 @@ impl World {
                 }
                 self.emit_routine(sink, site, cause, EventKind::TaskSubmitted { task })
             }
-            Command::Reject { task } => self.note_rejected(control, task, grounds, sink),
+            Command::Reject { task } => self.note_rejected(control, task, proposal_contexts, sink),
             Command::Assign { task, node } => {
                 if let Some(known) = self.tasks.get_mut(task) {
                     known.attempt = attempt;
@@ -110,7 +110,7 @@ impl World {
                         self.count_remapping(task, node);
                     }
                 }
-                match grounds.why {
+                match proposal_contexts.why {
                     Some(why) => {
                         self.emit_routine(sink, site, cause, EventKind::TaskAssigned { task, node, attempt, why })
                     }
@@ -119,14 +119,14 @@ impl World {
             }
             Command::Finish { task, node, .. } => {
                 let told = self.note_finished(control, task, node, attempt, cause, sink);
-                if grounds.corrupted {
+                if proposal_contexts.corrupted {
                     self.note_disk(site, DiskEvent::WrongResultAccepted { task, node }, told, sink);
                 }
                 told
             }
             Command::Return { task, .. } => {
                 self.counts.returned_at = self.now;
-                let reason = returned(grounds);
+                let reason = returned(proposal_contexts);
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::Requeue { task, reason, .. } => {
@@ -134,15 +134,17 @@ impl World {
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::NodeDown { node, silence } => {
-                let timeout = self.regime.detect().map_or(silence, |detect| detect.timeout);
+                let timeout = self.active_policies.detect().map_or(silence, |detect| detect.timeout);
                 self.emit(sink, site, cause, EventKind::NodeDown { node, silence, timeout })
             }
             Command::NodeUp { node } => {
-                self.counts.disturbed = self.now;
+                self.counts.last_change_at = self.now;
                 self.emit(sink, site, cause, EventKind::NodeUp { node })
             }
             Command::SetPolicy { family, choice } => self.note_policy(control, family, choice, cause, sink),
-            Command::Container(ref change) => self.note_container_command(control, change, attempt, grounds, sink),
+            Command::Container(ref change) => {
+                self.note_container_command(control, change, attempt, proposal_contexts, sink)
+            }
             Command::Register { session } => {
                 self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
             }
@@ -164,7 +166,7 @@ impl World {
         control: ReplicaId,
         command: &Command,
         outcome: Outcome,
-        grounds: Grounds,
+        proposal_contexts: ProposalContext,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -195,7 +197,7 @@ impl World {
             }
             Command::Return { task, node, .. } => {
                 self.release(control, node, task, None);
-                self.dispatch_returned(control, task, returned(grounds), cause, sink);
+                self.dispatch_returned(control, task, returned(proposal_contexts), cause, sink);
             }
             Command::Requeue { task, reason, .. } => self.follow_requeue(control, task, reason, cause, sink),
             Command::Join { node, boot } => self.follow_join(control, node, boot, cause, sink),
@@ -219,14 +221,14 @@ impl World {
         if self.plane.is_some() {
             return self.ask(Command::Submit { task, work }, cause, sink);
         }
-        self.propose(control, Command::Submit { task, work }, Grounds::of(cause), sink);
+        self.propose(control, Command::Submit { task, work }, ProposalContext::of(cause), sink);
     }
 
     /// Proposes a command on behalf of an input.
     pub(in crate::world) fn operate(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         match self.plane.is_some() {
             true => self.ask(command, cause, sink),
-            false => self.propose(ReplicaId(0), command, Grounds::of(cause), sink),
+            false => self.propose(ReplicaId(0), command, ProposalContext::of(cause), sink),
         }
     }
 
@@ -238,14 +240,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let grounds = Grounds::of(cause);
+        let proposal_contexts = ProposalContext::of(cause);
         match *body {
             Body::Report { task, attempt, .. } => {
-                self.propose(control, Command::Finish { task, node, attempt }, grounds, sink);
+                self.propose(control, Command::Finish { task, node, attempt }, proposal_contexts, sink);
             }
             Body::Returned { task, attempt, remaining, stopped } => {
                 let command = Command::Return { task, node, attempt, remaining };
-                self.propose(control, command, Grounds { stopped, ..grounds }, sink);
+                self.propose(control, command, ProposalContext { stopped, ..proposal_contexts }, sink);
             }
             Body::State { container, attempt, state } => {
                 self.on_state(control, node, (container, attempt, state), cause, sink);
@@ -253,7 +255,7 @@ impl World {
             Body::Heartbeat { sent } => self.on_sign_of_life(control, node, Some(sent), cause, sink),
             Body::Hello { boot } => {
                 self.on_sign_of_life(control, node, None, cause, sink);
-                self.propose(control, Command::Join { node, boot }, grounds, sink);
+                self.propose(control, Command::Join { node, boot }, proposal_contexts, sink);
             }
             _ => {}
         }
@@ -294,7 +296,7 @@ impl World {
         let share = &mut self.shares[task.traits.tenant.index()];
         *share = (share.0 + 1, share.1 + u128::from(sample.slowdown));
         self.counts.missed += u64::from(late);
-        self.misjudged.record(Duration(predicted.0.abs_diff(task.work.0)));
+        self.prediction_error.record(Duration(predicted.0.abs_diff(task.work.0)));
         self.counts.completed += 1;
         self.last_completion = now;
         self.flow.complete(now);
@@ -327,7 +329,7 @@ impl World {
         let held = self.controls[control.index()].ledger.assigned_to(node);
         let held: Vec<_> = held.map(|(task, record)| (task, record.attempt)).collect();
         for (task, attempt) in held {
-            self.propose(control, Command::Requeue { task, attempt, reason }, Grounds::of(cause), sink);
+            self.propose(control, Command::Requeue { task, attempt, reason }, ProposalContext::of(cause), sink);
         }
     }
 
@@ -358,20 +360,20 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let grounds = Grounds { rejects: Some(reason), ..Grounds::of(cause) };
-        self.propose(control, Command::Reject { task }, grounds, sink);
+        let proposal_contexts = ProposalContext { rejects: Some(reason), ..ProposalContext::of(cause) };
+        self.propose(control, Command::Reject { task }, proposal_contexts, sink);
     }
 
     fn note_rejected(
         &mut self,
         control: ReplicaId,
         id: TaskId,
-        grounds: Grounds,
+        proposal_contexts: ProposalContext,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         let task = self.tasks.get_mut(id)?;
         if task.ended.is_some() {
-            return grounds.cause; // recorded anew after a disk had lost it
+            return proposal_contexts.cause; // recorded anew after a disk had lost it
         }
         task.end(&mut self.flow, self.now);
         self.counts.missed += u64::from(task.traits.deadline.is_some());
@@ -379,8 +381,8 @@ impl World {
         self.flow.leave(self.now);
         self.note_end(id, None);
         self.counts.cancelled += u64::from(self.is_cancelled(id) || self.is_cancelled_member(id));
-        let reason = grounds.rejects.unwrap_or(RejectReason::QueueFull);
-        self.emit(sink, Site::Control(control), grounds.cause, EventKind::TaskRejected { task: id, reason })
+        let reason = proposal_contexts.rejects.unwrap_or(RejectReason::QueueFull);
+        self.emit(sink, Site::Control(control), proposal_contexts.cause, EventKind::TaskRejected { task: id, reason })
     }
 
     /// A client asked again for what is recorded.
@@ -419,8 +421,8 @@ impl World {
 }
 
 /// Why a task came back that its worker stopped.
-fn returned(grounds: Grounds) -> RequeueReason {
-    match grounds.stopped {
+fn returned(proposal_contexts: ProposalContext) -> RequeueReason {
+    match proposal_contexts.stopped {
         Stopped::Recalled => RequeueReason::Preempted,
         Stopped::SliceOver => RequeueReason::SliceOver,
         Stopped::Dropped => RequeueReason::Dropped,

@@ -8,7 +8,7 @@
 use super::state;
 use super::store::Store;
 use crate::ledger::{Command, ContainerCommand, ShardMap};
-use crate::world::control::propose::Grounds;
+use crate::world::control::propose::ProposalContext;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::Duration;
@@ -69,7 +69,7 @@ impl World {
         store!(self).make_room(&self.workers);
         let Some(control) = self.serving_control() else { return };
         if !std::mem::take(&mut store!(self).missed).is_empty() {
-            self.controls[control.index()].dispatcher.may_have_room();
+            self.controls[control.index()].dispatcher.may_have_capacity();
         }
         if self.update_members() | std::mem::take(&mut store!(self).must_plan) {
             self.plan_moves(sink);
@@ -160,7 +160,7 @@ impl World {
         let from = unwanted.min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
         if let Some(from) = from.filter(|_| wanted.contains(&to)) {
             let change = ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to.index()].boot };
-            self.propose(control, Command::Container(change), Grounds::of(cause), sink);
+            self.propose(control, Command::Container(change), ProposalContext::of(cause), sink);
         }
     }
 
@@ -267,7 +267,7 @@ impl World {
         let transfers = &mut store.transfers[node.index()];
         let own = transfers.speeds.filter(|[_, set]| *set == worker.speed).map_or(worker.speed, |[own, _]| own);
         let count = u8::from(transfers.sends) + u8::from(transfers.receives.is_some());
-        let left = (1.0 - store.burden * f64::from(count)).max(LEFT);
+        let left = (1.0 - store.transfer_load * f64::from(count)).max(LEFT);
         let speed = Speed(((f64::from(own.0) * left).round() as u32).max(1));
         transfers.speeds = (speed != own).then_some([own, speed]);
         if speed != worker.speed {

@@ -96,7 +96,7 @@ impl World {
     }
 
     /// How many more nodes a pool may have. Those on their way out count until they are gone.
-    pub(super) fn pool_room(&self, pool: usize) -> usize {
+    pub(super) fn pool_headroom(&self, pool: usize) -> usize {
         let there = self.pool_members().filter(|member| member.pool == pool).count() + self.starting(pool);
         usize::from(self.elastic().spec.pools[pool].max).saturating_sub(there)
     }
@@ -118,7 +118,7 @@ impl World {
             self.pack(pool, self.starting(place) + self.pool_members().filter(is_spare).count(), &mut pending);
         }
         let offer = |(place, pool): (usize, &Pool)| Offer {
-            packing: self.pack(pool, self.pool_room(place), &mut pending.clone()),
+            packing: self.pack(pool, self.pool_headroom(place), &mut pending.clone()),
             priority: pool.priority,
             price: price(pool),
         };
@@ -176,7 +176,7 @@ impl World {
     /// Ids of nodes are never used again, so the pools stop growing when a run has had [`NODES`] of them.
     fn order_nodes(&mut self, pool: usize, nodes: usize, pending: u32, sink: &mut AnySink<'_>) {
         let left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
-        let nodes = nodes.min(self.pool_room(pool)).min(left) as u16;
+        let nodes = nodes.min(self.pool_headroom(pool)).min(left) as u16;
         if nodes > 0 {
             let cause = self.decided(sink, None, Adjustment::NodesOrdered { pool: pool as u8, nodes, pending });
             (0..nodes).for_each(|_| self.provision(pool, Vec::new(), cause));

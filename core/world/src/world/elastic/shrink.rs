@@ -77,7 +77,7 @@ impl World {
         };
         let homeless: Vec<_> = self.homeless(control, &nodes).into_iter().map(pending).collect();
         for (place, pool) in pools.iter().enumerate() {
-            let packing = self.pack(pool, self.pool_room(place).min(1), &mut homeless.clone());
+            let packing = self.pack(pool, self.pool_headroom(place).min(1), &mut homeless.clone());
             if packing.nodes() == 1 && packing.pods() == homeless.len() as u64 && price(pool) < best.1 {
                 best = (Some(place), price(pool));
             }

@@ -47,7 +47,7 @@ pub(super) struct Store {
     /// The layout before the members last changed. Nothing is decided by it.
     pub previous: Option<Layout>,
     /// The share of a node's speed that one transfer takes.
-    pub burden: f64,
+    pub transfer_load: f64,
     /// By node.
     pub held: Vec<Shards>,
     /// By node.
@@ -122,12 +122,12 @@ impl Store {
 }
 
 impl World {
-    pub(super) fn found_store(&mut self, spec: Shared<Data>, scenario: &Scenario) -> Store {
+    pub(super) fn init_store(&mut self, spec: Shared<Data>, scenario: &Scenario) -> Store {
         let members = (0..self.workers.len() as u16).map(NodeId).collect();
         let mut store = Store {
             layout: Layout::new(spec.partitioner, [spec.shards, spec.points], scenario.seed, members),
             previous: None,
-            burden: scenario.network.bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
+            transfer_load: scenario.network.bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
             held: Vec::new(),
             transfers: Vec::new(),
             copies: vec![0; spec.shards as usize],

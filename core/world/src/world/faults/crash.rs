@@ -6,7 +6,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_base::pending::TimerId;
 use switchyard_consensus::{Request, RequestId};
-use switchyard_scenario::{FOLLOWER, Input, LEADER, OTHERS, Slow, Way};
+use switchyard_scenario::{DirectedLink, FOLLOWER, Input, LEADER, OTHERS, Slow};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
@@ -49,7 +49,7 @@ impl World {
                     .filter(|name| !self.is_role(name, OTHERS))
                     .try_for_each(|name| self.site(name).map(drop)),
             ),
-            Input::Cut(Way { from, to }) => Some(self.site(from).and_then(|_| self.site(to)).map(drop)),
+            Input::Cut(DirectedLink { from, to }) => Some(self.site(from).and_then(|_| self.site(to)).map(drop)),
             Input::Heal(_) => Some(match self.network.is_whole() {
                 true => Err("nothing is cut".to_owned()),
                 false => Ok(()),
@@ -84,7 +84,7 @@ impl World {
                 world.step_on_request(leader, request, None, sink);
             }),
             Input::Partition(groups) => self.partition(groups, sink),
-            Input::Cut(Way { from, to }) => {
+            Input::Cut(DirectedLink { from, to }) => {
                 let ends = self.site(from).and_then(|from| Ok((from, self.site(to)?)));
                 if let Ok((from, to)) = ends {
                     let ways = u32::from(self.network.cut(from, to));
@@ -149,7 +149,7 @@ impl World {
         replica.inbox.clear();
         replica.paused = false;
         replica.delay = Duration::ZERO;
-        self.pending.cancel(std::mem::replace(&mut replica.attends, TimerId::NONE));
+        self.pending.cancel(std::mem::replace(&mut replica.busy_until, TimerId::NONE));
         for set in timers.into_iter().flatten() {
             self.pending.cancel(set.id);
         }
@@ -158,7 +158,7 @@ impl World {
             let kind = EventKind::DiskForgot { writes: forgotten };
             cause = self.emit(sink, Site::Control(control), cause, kind).or(cause);
         }
-        self.leave_office(control, cause, sink);
+        self.step_down(control, cause, sink);
     }
 
     fn restart_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {

@@ -4,7 +4,7 @@ use crate::ledger::Command;
 use crate::world::World;
 use crate::world::network::message::Body;
 use crate::world::scheduler::policies::Choice;
-use crate::world::workers::reports::Post;
+use crate::world::workers::reports::ReportOutbox;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 use std::sync::Arc;
@@ -43,7 +43,7 @@ impl World {
     }
 
     fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.counts.disturbed = self.now;
+        self.counts.last_change_at = self.now;
         if (self.resilience.is_some() || input.resilience_key().is_some())
             && self.on_resilience_input(input, cause, sink)
         {
@@ -141,17 +141,17 @@ impl World {
                 }
             }
             Input::Submit(submit) => self.check_submit(submit),
-            Input::SetQueue(policy) if *policy == self.regime.policies.queue => {
+            Input::SetQueue(policy) if *policy == self.active_policies.policies.queue => {
                 Err("this queue discipline is in force already".to_owned())
             }
-            Input::SetBalance(policy) if *policy == self.regime.policies.balance => {
+            Input::SetBalance(policy) if *policy == self.active_policies.policies.balance => {
                 Err("this balancer is in force already".to_owned())
             }
-            Input::SetPlace(policy) if *policy == self.regime.policies.place => {
+            Input::SetPlace(policy) if *policy == self.active_policies.policies.place => {
                 Err("this placement rule is in force already".to_owned())
             }
-            Input::SetPlace(policy) => self.regime.policies.takes(policy).map_err(|problem| problem.message),
-            Input::SetPredict(policy) if *policy == self.regime.policies.predict => {
+            Input::SetPlace(policy) => self.active_policies.policies.takes(policy).map_err(|problem| problem.message),
+            Input::SetPredict(policy) if *policy == self.active_policies.policies.predict => {
                 Err("this predictor is in force already".to_owned())
             }
             _ => Ok(()),
@@ -177,11 +177,11 @@ impl World {
 
     /// The node with this name.
     pub(in crate::world) fn node(&self, name: &str) -> Result<NodeId, String> {
-        self.place_by_name(name).map(|place| self.by_name[place]).map_err(|_| format!("there is no node {name:?}"))
+        self.index_by_name(name).map(|place| self.by_name[place]).map_err(|_| format!("there is no node {name:?}"))
     }
 
     /// Where a name stands in `by_name`, or would.
-    fn place_by_name(&self, name: &str) -> Result<usize, usize> {
+    fn index_by_name(&self, name: &str) -> Result<usize, usize> {
         self.by_name.binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
     }
 
@@ -198,13 +198,13 @@ impl World {
         }
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
-        let Err(place) = self.place_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
+        let Err(place) = self.index_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
         self.by_name.insert(place, node);
         let region = self.setup.region(spec.region.as_deref());
         let queue_stream = self.choices.len();
         let queue = self.local_queue(ServerId::own(node), 1, queue_stream);
         let mut worker = Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
-        worker.own.set_sharing(self.regime.discipline.shares(), self.now);
+        worker.own.set_sharing(self.active_policies.discipline.shares(), self.now);
         self.workers.push(worker);
         for image in &spec.images {
             let image = self.services.image(image);
@@ -212,7 +212,7 @@ impl World {
         }
         self.first_beat(node);
         if let Some(plane) = &mut self.plane {
-            plane.posts.push(Post::default());
+            plane.posts.push(ReportOutbox::default());
         } else {
             // No event is emitted, so there is no need to carry all that may follow a command into this place.
             self.controls[0].ledger.apply(&Command::Join { node, boot: 1 });
@@ -269,13 +269,13 @@ impl World {
 
     /// Nodes made together do not all speak at once.
     pub(in crate::world) fn first_beat(&mut self, node: NodeId) {
-        if let Some(heartbeat) = self.regime.heartbeat {
+        if let Some(heartbeat) = self.active_policies.heartbeat {
             self.beat(node, Duration((heartbeat.0 * u64::from(node.0 % 16 + 1) / 16).max(1)));
         }
     }
 
     fn start_beating(&mut self, node: NodeId) {
-        if let Some(heartbeat) = self.regime.heartbeat {
+        if let Some(heartbeat) = self.active_policies.heartbeat {
             self.beat(node, Duration(heartbeat.0.min(1_000)));
         }
     }

@@ -8,11 +8,11 @@
 //! arrives [`RESEND`] later. A cut or a crash still loses messages, as a connection that breaks does.
 
 use crate::world::control::host::Message;
-use crate::world::control::inbox::Mail;
+use crate::world::control::inbox::DeferredInput;
 use crate::world::control::repair::Repair;
 use crate::world::network::link::{InFlight, WAY};
-use crate::world::network::slots::{Slots, Vacancy};
-use crate::world::network::ways::Ends;
+use crate::world::network::slots::{Slots, VacantSlot};
+use crate::world::network::ways::LinkKey;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -140,7 +140,7 @@ impl World {
 
     /// Counts one more packet on `way`, schedules its arrival, and returns the slot for it.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn expect_packet(&mut self, way: u32, due: Time) -> Option<Vacancy<'_, Packet>> {
+    fn expect_packet(&mut self, way: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
         let slots = &mut self.plane.as_mut()?.packets.slots;
         self.network.link(way).crowd += 1;
         let vacancy = slots.vacancy();
@@ -153,7 +153,7 @@ impl World {
     fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
         self.controls.get(to.index())?;
         let (from, to) = (Site::Control(from), Site::Control(to));
-        let ends = Ends::of(from, to);
+        let ends = LinkKey::of(from, to);
         let distance = self.distance(from, to, || None);
         let plane = self.plane.as_mut()?;
         let rng = &mut plane.packets.rng;
@@ -247,7 +247,7 @@ impl World {
         match content {
             Content::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
             Content::Repair(repair) if self.is_reachable(site) => {
-                self.receive(to, Mail::Repair { from, repair, cause }, sink)
+                self.receive(to, DeferredInput::Repair { from, repair, cause }, sink)
             }
             Content::Repair(repair) => self.on_repair(to, from, *repair, cause, sink),
         }

@@ -4,8 +4,8 @@
 //! each other datagrams, which `datagram` has.
 
 use crate::world::network::message::Body;
-use crate::world::network::slots::{Slots, Vacancy};
-use crate::world::network::ways::{Ends, Ways};
+use crate::world::network::slots::{Slots, VacantSlot};
+use crate::world::network::ways::{DirectedLinks, LinkKey};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::Sampler;
 use switchyard_base::ids::Seq;
@@ -85,12 +85,12 @@ pub(in crate::world) struct Network {
     /// With it, what happens to a message depends on its link and millisecond alone: common random numbers for protocols.
     pub common_seed: Option<u64>,
     /// What impaired ways draw from, so that no other draw is another because of them.
-    pub bad_luck: Rng,
+    pub impairment_rng: Rng,
     in_flight: Slots<InFlight>,
     /// In the order in which they were first used.
     links: Vec<Link>,
     /// The places of `links`.
-    ways: Ways,
+    ways: DirectedLinks,
     /// Ways that are cut, from one site to another. Invariant: ascending.
     cuts: Vec<(Site, Site)>,
     impaired: Vec<Impaired>,
@@ -110,10 +110,10 @@ impl Network {
             loss: network.loss,
             rng: Rng::stream(seed, "network"),
             common_seed: None,
-            bad_luck: Rng::stream(seed, "impaired"),
+            impairment_rng: Rng::stream(seed, "impaired"),
             in_flight: Slots::EMPTY,
             links: Vec::new(),
-            ways: Ways::new(),
+            ways: DirectedLinks::new(),
             cuts: Vec::new(),
             impaired: Vec::new(),
             mended_until: Time::NEVER,
@@ -140,7 +140,7 @@ impl Network {
 
     /// The slot for one more message on `way`.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn vacancy(&mut self, way: u32) -> Vacancy<'_, InFlight> {
+    pub fn vacancy(&mut self, way: u32) -> VacantSlot<'_, InFlight> {
         self.link(way).crowd += 1;
         self.in_flight.vacancy()
     }
@@ -172,18 +172,18 @@ impl Network {
 
     /// Nothing is the matter on this way, and nothing is on it.
     fn is_open(&self, from: Site, to: Site) -> bool {
-        let idle = self.ways.get(Ends::of(from, to)).is_none_or(|way| self.links[way as usize].crowd == 0);
+        let idle = self.ways.get(LinkKey::of(from, to)).is_none_or(|way| self.links[way as usize].crowd == 0);
         idle && !self.is_cut(from, to) && self.impairment(from, to).is_none()
     }
 
     /// The number of the way between these ends.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn way(&mut self, ends: Ends) -> u32 {
+    pub fn way(&mut self, ends: LinkKey) -> u32 {
         self.ways.get(ends).unwrap_or_else(|| self.add_way(ends))
     }
 
     #[cold]
-    fn add_way(&mut self, ends: Ends) -> u32 {
+    fn add_way(&mut self, ends: LinkKey) -> u32 {
         let (way, [from, to]) = (self.ways.add(ends), ends.sites());
         self.links.push(Link { due: Time::ZERO, crowd: 0, is_cut: false, is_dead: false, impaired: None });
         self.refresh(from, to);
@@ -197,15 +197,15 @@ impl Network {
 
     /// The random stream of a message that leaves now, where runs are compared.
     #[inline]
-    pub fn common_chance(&self, ends: Ends, now: Time) -> Option<Rng> {
+    pub fn common_chance(&self, ends: LinkKey, now: Time) -> Option<Rng> {
         self.common_seed.map(|seed| Rng::at(seed, [ends.0, now.0 / 1_000]))
     }
 
     /// How long a message takes: the first draw for it from the network's random stream.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn draw_transit(&mut self, ends: Ends, now: Time) -> Duration {
+    pub fn draw_transit(&mut self, ends: LinkKey, now: Time) -> Duration {
         if let Some(mut rng) = self.common_chance(ends, now) {
-            self.bad_luck = Rng::stream(rng.bits(), "impaired");
+            self.impairment_rng = Rng::stream(rng.bits(), "impaired");
             self.rng = rng;
         }
         self.latency.as_ref().map_or(Duration::ZERO, |latency| latency.sample(&mut self.rng))
@@ -271,7 +271,7 @@ impl Network {
 
     /// Copies the faults of a way to its link, if it has one.
     fn refresh(&mut self, from: Site, to: Site) {
-        let Some(way) = self.ways.get(Ends::of(from, to)) else { return };
+        let Some(way) = self.ways.get(LinkKey::of(from, to)) else { return };
         let faults = (self.is_cut(from, to), self.is_dead(from, to), self.impairment(from, to));
         let link = self.link(way);
         (link.is_cut, link.is_dead, link.impaired) = faults;

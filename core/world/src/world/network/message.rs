@@ -1,6 +1,6 @@
 //! The messages between clients, gateway, control plane and workers.
 
-use crate::ledger::{Command, Told};
+use crate::ledger::{Command, ContainerReport};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ContainerId, ReplicaId, ServiceId, TaskId};
 use switchyard_consensus::{SessionId, Stamp};
@@ -86,7 +86,7 @@ pub(in crate::world) enum Body {
     State {
         container: ContainerId,
         attempt: u32,
-        state: Told,
+        state: ContainerReport,
     },
     /// That is recorded, or of no use any more.
     Noted {
@@ -159,7 +159,7 @@ impl Body {
     }
 
     /// True when its sender says it again by itself, so that it may be lost for good.
-    pub fn is_said_again(&self, replicated: bool) -> bool {
+    pub fn is_resent(&self, replicated: bool) -> bool {
         match self {
             Self::Heartbeat { .. } => true,
             Self::Cancel { .. }

@@ -18,12 +18,12 @@ enum Slot<T> {
 
 /// A slot that is to get its value.
 #[must_use]
-pub(in crate::world) struct Vacancy<'a, T> {
+pub(in crate::world) struct VacantSlot<'a, T> {
     pub slot: u32,
     place: &'a mut Slot<T>,
 }
 
-impl<T> Vacancy<'_, T> {
+impl<T> VacantSlot<'_, T> {
     /// Returns the slot.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn fill(self, value: T) -> u32 {
@@ -37,7 +37,7 @@ impl<T> Slots<T> {
 
     /// Takes a slot. A value that is built after this call is written to its place without a copy.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn vacancy(&mut self) -> Vacancy<'_, T> {
+    pub fn vacancy(&mut self) -> VacantSlot<'_, T> {
         let slot = self.free;
         if slot as usize == self.slots.len() {
             self.grow();
@@ -45,7 +45,7 @@ impl<T> Slots<T> {
         let place = &mut self.slots[slot as usize];
         let Slot::Free { next } = *place else { unreachable!("the list has only free slots") };
         self.free = next;
-        Vacancy { slot, place }
+        VacantSlot { slot, place }
     }
 
     #[cold]

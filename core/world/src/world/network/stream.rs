@@ -11,7 +11,7 @@
 use crate::world::clients::gateway::WINDOW;
 use crate::world::network::link::{Envelope, InFlight, Link, WAY};
 use crate::world::network::message::Body;
-use crate::world::network::ways::Ends;
+use crate::world::network::ways::LinkKey;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
@@ -26,7 +26,7 @@ pub const RETRY: Duration = Duration::from_millis(200);
 const LOSSES_MAX: u8 = 16;
 
 /// What the network does to one message.
-struct Luck {
+struct Impairment {
     transit: Duration,
     /// How many tries are lost, and by how much they delay the one that arrives.
     losses: u8,
@@ -49,29 +49,29 @@ impl World {
         let envelope = Envelope { from, to, body, cause };
         match self.network.is_instant(from, to) {
             true => self.deliver(&envelope, sink),
-            false => self.send_far(&envelope, Ends::of(from, to), sink),
+            false => self.send_far(&envelope, LinkKey::of(from, to), sink),
         }
     }
 
-    fn send_far(&mut self, envelope: &Envelope, ends: Ends, sink: &mut AnySink<'_>) {
+    fn send_far(&mut self, envelope: &Envelope, ends: LinkKey, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, .. } = *envelope;
         let transit = self.network.draw_transit(ends, self.now) + self.distance(from, to, || body.task());
         let way = self.network.way(ends);
         let &mut Link { due, crowd, is_dead, ref impaired, .. } = self.network.link(way);
-        let Luck { transit, losses, retries, again } = match impaired.is_some() || self.network.is_lossy() {
-            true => self.draw_luck(way, transit, !body.is_heartbeat()),
-            false => Luck { transit, losses: 0, retries: Duration::ZERO, again: None },
+        let Impairment { transit, losses, retries, again } = match impaired.is_some() || self.network.is_lossy() {
+            true => self.draw_impairment(way, transit, !body.is_heartbeat()),
+            false => Impairment { transit, losses: 0, retries: Duration::ZERO, again: None },
         };
         // It also waits for what was sent before it on this connection.
         let soonest = self.now + transit;
         let arrives = (soonest + retries).max(due);
-        if crowd >= WAY && body.is_said_again(self.plane.is_some()) && !self.carries_window(envelope, crowd) {
+        if crowd >= WAY && body.is_resent(self.plane.is_some()) && !self.carries_window(envelope, crowd) {
             return self.crowd_out(envelope, arrives, sink);
         }
         // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
         self.network.link(way).due = arrives + Duration(u64::from(!retries.is_zero()));
         let (due, idle) = (due_of(soonest, arrives, losses), body.is_heartbeat() || is_dead);
-        let cause = self.tell_sent(envelope, due, sink);
+        let cause = self.emit_sent(envelope, due, sink);
         let slot = self.network.vacancy(way).fill(InFlight {
             envelope: Envelope { cause, ..*envelope },
             way,
@@ -92,7 +92,7 @@ impl World {
 
     /// Draws what a lossy network or an impaired way does to a message.
     #[inline(never)]
-    fn draw_luck(&mut self, way: u32, mut transit: Duration, is_reliable: bool) -> Luck {
+    fn draw_impairment(&mut self, way: u32, mut transit: Duration, is_reliable: bool) -> Impairment {
         let network = &mut self.network;
         let most = if is_reliable { LOSSES_MAX } else { 1 };
         let (mut losses, mut again) = (0, None);
@@ -100,7 +100,7 @@ impl World {
             losses += 1;
         }
         if let Some(way) = network.link(way).impaired {
-            let rng = &mut network.bad_luck;
+            let rng = &mut network.impairment_rng;
             transit += Duration(rng.below(way.delay.0 + 1));
             // Where everything is lost, each try is, until the way is healed.
             while way.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < way.loss && losses < most {
@@ -110,7 +110,7 @@ impl World {
             again = (rng.unit() < way.duplicate).then_some(later);
         }
         let tries = if is_reliable { u64::from(losses) } else { 0 };
-        Luck { transit, losses, retries: Duration((transit + RETRY).0 * tries), again }
+        Impairment { transit, losses, retries: Duration((transit + RETRY).0 * tries), again }
     }
 
     /// True when a way with `crowd` messages on it takes one more of the gateway's, or for it. While it delivers, it holds a
@@ -136,13 +136,13 @@ impl World {
     /// There is too much on the way already.
     #[cold]
     fn crowd_out(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) {
-        let sent = self.tell_sent(envelope, due, sink);
+        let sent = self.emit_sent(envelope, due, sink);
         let (message, what) = (sent.unwrap_or_default(), envelope.body.kind());
         self.emit(sink, envelope.from, sent, EventKind::MessageDropped { message, what, reason: DropReason::Full });
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn tell_sent(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) -> Option<Seq> {
+    fn emit_sent(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) -> Option<Seq> {
         let Envelope { from, to, ref body, cause } = *envelope;
         self.emit_routine(sink, from, cause, EventKind::MessageSent { to, due, what: body.kind(), task: body.task() })
     }
@@ -223,7 +223,7 @@ impl World {
         let (envelope, idle) = (flight.envelope, flight.envelope.body.is_heartbeat() || link.is_dead);
         (flight.sent, flight.due, flight.fate, flight.waiting, flight.idle) = (self.now, due, None, false, idle);
         flight.envelope.cause = sink.on.then_some(self.next);
-        self.tell_sent(&envelope, due, sink);
+        self.emit_sent(&envelope, due, sink);
         self.expect_message(slot, due, idle);
     }
 

@@ -10,9 +10,9 @@ const VACANT: u64 = u64::MAX;
 
 /// Sender and receiver as one number. It is made where their kinds are known, and costs a match on each elsewhere.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Ends(pub u64);
+pub(in crate::world) struct LinkKey(pub u64);
 
-impl Ends {
+impl LinkKey {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn of(from: Site, to: Site) -> Self {
         let number = |site| match site {
@@ -36,7 +36,7 @@ impl Ends {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Ways {
+pub(super) struct DirectedLinks {
     /// Invariant: its length is a power of 2, and at most half of its places are taken.
     table: Vec<(u64, u32)>,
     len: u32,
@@ -44,18 +44,18 @@ pub(super) struct Ways {
     shift: u32,
 }
 
-impl Ways {
+impl DirectedLinks {
     pub fn new() -> Self {
         Self { table: vec![(VACANT, 0); 2], len: 0, shift: 63 }
     }
 
     #[inline]
-    pub fn get(&self, Ends(ends): Ends) -> Option<u32> {
+    pub fn get(&self, LinkKey(ends): LinkKey) -> Option<u32> {
         self.probe(ends).ok()
     }
 
     /// Gives a new key the next number.
-    pub fn add(&mut self, Ends(ends): Ends) -> u32 {
+    pub fn add(&mut self, LinkKey(ends): LinkKey) -> u32 {
         let (way, size) = (self.len, self.table.len());
         self.len += 1;
         if 2 * self.len as usize > size {
@@ -94,14 +94,14 @@ mod tests {
     #[test]
     fn every_way_keeps_its_number_and_its_direction() {
         let pairs = || (0..3_000).map(|n| (Site::Worker(NodeId(n / 3)), Site::Control(ReplicaId((n % 3) as u8))));
-        let mut ways = Ways::new();
+        let mut ways = DirectedLinks::new();
         for (number, (from, to)) in (0..).zip(pairs()) {
-            assert_eq!(Ends::of(from, to).sites(), [from, to]);
-            assert_eq!(ways.get(Ends::of(from, to)), None);
-            assert_eq!(ways.add(Ends::of(from, to)), number);
+            assert_eq!(LinkKey::of(from, to).sites(), [from, to]);
+            assert_eq!(ways.get(LinkKey::of(from, to)), None);
+            assert_eq!(ways.add(LinkKey::of(from, to)), number);
         }
         for (number, (from, to)) in (0..).zip(pairs()) {
-            assert_eq!([Ends::of(from, to), Ends::of(to, from)].map(|ends| ways.get(ends)), [Some(number), None]);
+            assert_eq!([LinkKey::of(from, to), LinkKey::of(to, from)].map(|ends| ways.get(ends)), [Some(number), None]);
         }
     }
 }

@@ -142,7 +142,7 @@ impl<'a> Survey<'a> {
     fn at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
         let (world, worker) = (self.world, &self.world.workers[node.index()]);
         let since = task.given_at.max(worker.last_active());
-        let policies = &world.regime.policies;
+        let policies = &world.active_policies.policies;
         match self.places[(id.0 - self.first) as usize] {
             _ if worker.removed => self.for_commit(task, Wait::Due(Cause::NoCommit, since)),
             _ if !worker.is_well() && policies.detect.is_none() && policies.detector.is_none() => {
@@ -199,7 +199,9 @@ impl World {
             cause = match &serving {
                 Some(nodes) if nodes.contains(&node) => return None,
                 Some(_) => Cause::NoContainer,
-                _ if self.fits_beside_containers(worker, demand) && self.is_given_room(node, demand) => return None,
+                _ if self.fits_beside_containers(worker, demand) && self.is_given_capacity(node, demand) => {
+                    return None;
+                }
                 _ => Cause::NoRoom,
             };
         }
@@ -207,8 +209,8 @@ impl World {
     }
 
     /// With early binding the dispatcher wants a task's whole demand beside the containers, also where processors are shared.
-    fn is_given_room(&self, node: NodeId, demand: &Resources) -> bool {
+    fn is_given_capacity(&self, node: NodeId, demand: &Resources) -> bool {
         let state = self.acting().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
-        self.regime.is_late() || state.is_none_or(|state| state.free.fits(demand))
+        self.active_policies.is_late() || state.is_none_or(|state| state.free.fits(demand))
     }
 }

@@ -48,7 +48,7 @@ impl Alarm {
 }
 
 impl World {
-    pub(super) fn found_alarms(&mut self, rules: &[AlarmRule]) {
+    pub(super) fn init_alarms(&mut self, rules: &[AlarmRule]) {
         for (place, rule) in (0..).zip(rules) {
             let view = AlarmView { name: rule.name.clone(), ..AlarmView::default() };
             state!(self).alarms.push(Alarm {

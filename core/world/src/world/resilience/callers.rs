@@ -26,7 +26,7 @@ const AFTER_FAILURE: Duration = Duration::from_millis(1);
 
 /// A client.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Who {
+pub(super) struct ClientId {
     pub source: u16,
     pub number: u32,
 }
@@ -108,16 +108,16 @@ impl Caller {
 }
 
 impl Resilience {
-    pub(super) fn group(&mut self, who: Who) -> &mut Group {
+    pub(super) fn group(&mut self, who: ClientId) -> &mut Group {
         &mut self.groups[usize::from(who.source)]
     }
 
-    pub(super) fn caller(&mut self, who: Who) -> &mut Caller {
+    pub(super) fn caller(&mut self, who: ClientId) -> &mut Caller {
         &mut self.group(who).clients[who.number as usize]
     }
 
     /// The key of the next request that a client begins by itself.
-    fn next_key(&mut self, who: Who) -> u64 {
+    fn next_key(&mut self, who: ClientId) -> u64 {
         Rng::at(
             self.group(who).spec.seed,
             [u64::from(who.source) << 32 | u64::from(who.number), self.caller(who).begun],
@@ -126,14 +126,14 @@ impl Resilience {
     }
 
     /// The clients of a source take its requests in turn.
-    fn next_client(&self, source: u16) -> Who {
+    fn next_client(&self, source: u16) -> ClientId {
         let group = &self.groups[usize::from(source)];
-        Who { source, number: (group.figures.requests % group.clients.len() as u64) as u32 }
+        ClientId { source, number: (group.figures.requests % group.clients.len() as u64) as u32 }
     }
 }
 
 impl World {
-    pub(super) fn found_clients(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
+    pub(super) fn init_clients(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
         let callees: Vec<_> = scenario.workload.iter().map(|source| scenario.callee(source)).collect();
         let mut depths = vec![0; callees.len()];
         for (depth, place) in
@@ -159,7 +159,7 @@ impl World {
             };
             let clients = source.clients.unwrap_or(1);
             self.add_group(spec, clients);
-            (0..clients).for_each(|number| self.think(Who { source: place as u16, number }, source.start));
+            (0..clients).for_each(|number| self.think(ClientId { source: place as u16, number }, source.start));
         }
         self.install_clients();
         Ok(())
@@ -200,7 +200,7 @@ impl World {
     }
 
     pub(super) fn install_retry(&mut self) {
-        let common = self.regime.policies.retry.clone();
+        let common = self.active_policies.policies.retry.clone();
         for group in &mut state!(self).groups {
             let policy = group.spec.retry.as_ref().or(common.as_ref());
             group.retry = policy.map(|policy| *policy.build()).unwrap_or_default();
@@ -210,7 +210,7 @@ impl World {
 
     /// Requests that the old guards held ask the new ones.
     pub(super) fn install_guards(&mut self) {
-        let (guards, mut held) = (self.regime.policies.guard.build(), Vec::new());
+        let (guards, mut held) = (self.active_policies.policies.guard.build(), Vec::new());
         for caller in state!(self).groups.iter_mut().flat_map(|group| &mut group.clients) {
             caller.guards.clone_from(&guards);
             caller.view.circuit = guards.iter().find_map(|guard| guard.1.circuit());
@@ -222,7 +222,7 @@ impl World {
     }
 
     /// Tells that a client's breaker has changed its state, if it has.
-    pub(super) fn tell_circuit(&mut self, who: Who, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn emit_circuit(&mut self, who: ClientId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Caller { guards, view, .. } = state!(self).caller(who);
         let circuit = guards.iter().filter_map(|guard| guard.1.circuit()).max();
         if let Some(state) = circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit) {
@@ -259,7 +259,7 @@ impl World {
     }
 
     /// A client of a closed loop begins to think.
-    pub(super) fn think(&mut self, who: Who, from: Time) {
+    pub(super) fn think(&mut self, who: ClientId, from: Time) {
         let state = state!(self);
         let least = if state.caller(who).view.gave_up { AFTER_FAILURE } else { Duration(1) };
         let key = state.next_key(who);
@@ -270,7 +270,7 @@ impl World {
         }
     }
 
-    pub(super) fn on_thought(&mut self, who: Who, sink: &mut AnySink<'_>) {
+    pub(super) fn on_thought(&mut self, who: ClientId, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let key = state.next_key(who);
         state.caller(who).begun += 1;
@@ -293,7 +293,7 @@ impl World {
         self.begin(order, attempt.deadline, attempt.cause, sink);
     }
 
-    fn drawn(&mut self, who: Who, key: u64) -> Order {
+    fn drawn(&mut self, who: ClientId, key: u64) -> Order {
         let (spec, source) = (&state!(self).group(who).spec, &self.setup.sources[usize::from(who.source)]);
         let work = spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut Draw::Work.of(key, 1)));
         let about = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut Draw::Key.of(key, 0))));

@@ -3,7 +3,7 @@
 use super::peers::Datagrams;
 use super::tally::ratio;
 use super::{Timer, state};
-use crate::stats::{Gatherer, Mean};
+use crate::stats::{Mean, TrendBuilder};
 use crate::view::DetectorFigures;
 use crate::world::World;
 use std::collections::{BTreeMap, VecDeque};
@@ -38,7 +38,7 @@ pub(super) struct Detection {
     false_alarms: u64,
     to_detect: Mean,
     to_suspect: Mean,
-    trend: Gatherer,
+    trend: TrendBuilder,
     /// By worker, the oldest first. They are only shown.
     pub silences: [VecDeque<Silence>; DRAWN],
 }
@@ -70,9 +70,11 @@ impl Detection {
 impl World {
     /// Puts the chosen detector in the place of the one before. The figures go on.
     pub(super) fn install_detector(&mut self) {
-        let Some(detector) = self.regime.policies.detector.as_ref().map(|policy| *policy.build()) else { return };
+        let Some(detector) = self.active_policies.policies.detector.as_ref().map(|policy| *policy.build()) else {
+            return;
+        };
         let period = detector.period;
-        self.regime.heartbeat = matches!(detector.method, Method::Heartbeats(_)).then_some(period);
+        self.active_policies.heartbeat = matches!(detector.method, Method::Heartbeats(_)).then_some(period);
         let timer = self.due(self.now + Duration(period.0 / 2), Timer::Detect);
         let detection = state!(self).detection.get_or_insert_with(|| Detection {
             detector: detector.clone(),
@@ -86,7 +88,7 @@ impl World {
             false_alarms: 0,
             to_detect: Mean::default(),
             to_suspect: Mean::default(),
-            trend: Gatherer::new(self.workers.len().min(DRAWN), period, f32::max),
+            trend: TrendBuilder::new(self.workers.len().min(DRAWN), period, f32::max),
             silences: Default::default(),
         });
         (detection.detector, detection.halves) = (detector, 0);
@@ -116,7 +118,7 @@ impl World {
 
     /// Whether the workers watch each other.
     pub(in crate::world) fn has_peers(&self) -> bool {
-        self.regime.policies.detector.is_some() && self.regime.heartbeat.is_none()
+        self.active_policies.policies.detector.is_some() && self.active_policies.heartbeat.is_none()
     }
 
     /// A worker's monitor. Before the first heartbeat, one that counts from the moment at which the worker was last heard of.

@@ -57,7 +57,7 @@ impl World {
     /// New rules know nothing of the old ones' ejections and trials, which end.
     pub(super) fn install_healers(&mut self) {
         let healing = &mut state!(self).healing;
-        (healing.rules, healing.trial) = (self.regime.policies.heal.build(), None);
+        (healing.rules, healing.trial) = (self.active_policies.policies.heal.build(), None);
         if !healing.rules.is_empty() {
             healing.figures.get_or_insert_default();
         }

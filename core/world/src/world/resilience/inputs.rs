@@ -6,7 +6,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::heal::{Remedy, Signal};
-use switchyard_scenario::{Input, Setting, Spell};
+use switchyard_scenario::{Input, Setting, TimedCondition};
 use switchyard_trace::trace::{AnySink, Incident, Part, Site};
 
 /// What happens later without being part of the script.
@@ -44,11 +44,11 @@ impl World {
         };
         setting.takes(input).map_err(|problem| problem.to_string())?;
         match input {
-            Input::Stall(Spell { node, .. }) => self.check_input(&Input::Pause(node.clone())),
-            Input::Warn(Spell { node, .. }) => self.check_input(&Input::Crash(node.clone())),
+            Input::Stall(TimedCondition { node, .. }) => self.check_input(&Input::Pause(node.clone())),
+            Input::Warn(TimedCondition { node, .. }) => self.check_input(&Input::Crash(node.clone())),
             Input::Cancel(class) => self.class(class).map(drop).ok_or_else(|| format!("there is no class {class:?}")),
             Input::SetErrors(_) => Ok(()),
-            _ if self.regime.policies.is_changed_by(input) => Ok(()),
+            _ if self.active_policies.policies.is_changed_by(input) => Ok(()),
             _ => Err("this policy is in force already".to_owned()),
         }
     }
@@ -64,12 +64,12 @@ impl World {
         self.resilience.get_or_insert_default().is_unused &= input.resilience_key().is_none();
         match input {
             Input::SetBalance(policy) => return self.tries(policy, sink),
-            Input::Stall(Spell { node, length }) => {
+            Input::Stall(TimedCondition { node, length }) => {
                 self.on_input(&Input::Pause(node.clone()), cause, sink);
                 let paused = self.next.0.checked_sub(1).map(Seq);
                 self.defer(*length, Action::Input(Input::Resume(node.clone()).into()), paused);
             }
-            Input::Warn(Spell { node, length }) => {
+            Input::Warn(TimedCondition { node, length }) => {
                 let Ok(node) = self.node(node) else { return true };
                 let cause =
                     self.incident(sink, Site::Worker(node), cause, Incident::FailurePredicted { node, after: *length });
@@ -101,7 +101,7 @@ impl World {
             Input::SetHeal(_) => (Part::Heal, Self::install_healers),
             _ => return false,
         };
-        self.regime.policies.set(input);
+        self.active_policies.policies.set(input);
         if input.needs_clients() {
             self.ensure_clients();
         }

@@ -45,7 +45,7 @@ impl<'a> Clients<'a> {
 
     /// How long they wait for an attempt.
     pub fn timeout(self) -> Option<Duration> {
-        self.group.spec.timeout.or(self.world.regime.policies.client?.timeout)
+        self.group.spec.timeout.or(self.world.active_policies.policies.client?.timeout)
     }
 
     /// When they try again.

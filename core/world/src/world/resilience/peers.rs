@@ -6,7 +6,7 @@
 use super::{Timer, state};
 use crate::ledger::Command;
 use crate::world::World;
-use crate::world::control::propose::Grounds;
+use crate::world::control::propose::ProposalContext;
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
@@ -171,7 +171,7 @@ impl World {
                 (false, true) if self.workers[node.index()].is_well() => Command::NodeUp { node },
                 _ => continue,
             };
-            self.propose(control, command, Grounds::of(cause), sink);
+            self.propose(control, command, ProposalContext::of(cause), sink);
         }
     }
 }

@@ -115,8 +115,8 @@ impl World {
         state!(self).units.as_mut().expect("only redundancy sets these timers")
     }
 
-    pub(super) fn found_units(&mut self, spec: Redundancy) {
-        let spare = self.regime.policies.standby.as_ref().map(|policy| *policy.build()).unwrap_or_default();
+    pub(super) fn init_units(&mut self, spec: Redundancy) {
+        let spare = self.active_policies.policies.standby.as_ref().map(|policy| *policy.build()).unwrap_or_default();
         let stream = |what, place: usize| Rng::stream(self.setup.seed, &format!("{what}/{place}"));
         let role = |place| if spare.serves || place < spec.needed as usize { Role::Serving } else { Role::Idle };
         let mut all: Vec<_> = (0..self.workers.len())
@@ -168,11 +168,12 @@ impl World {
 
     pub(super) fn on_wear(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let Units { spec, spare, all, unrepaired, busy_crews, .. } = self.units();
-        let rests = !spec.fails_while_down && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
+        let is_quiescent =
+            !spec.fails_while_down && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
         let unit = &mut all[node.index()];
         let [next, repair] = [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
         let chance = (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
-        if unit.rng.unit() < chance && unit.broken.is_none() && !rests {
+        if unit.rng.unit() < chance && unit.broken.is_none() && !is_quiescent {
             unit.broken = Some(repair);
             unrepaired.push_back(node);
             self.send_crew();

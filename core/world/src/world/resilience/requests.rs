@@ -3,7 +3,7 @@
 //! Each attempt is a task of its own, and the ledger completes each task once. So a request that is retried after a timeout may
 //! be worked on twice, as it is by a server that does not remember the ids of requests.
 
-use super::callers::{Draw, Who};
+use super::callers::{ClientId, Draw};
 use super::{Resilience, Timer, state};
 use crate::world::World;
 use crate::world::network::message::Body;
@@ -20,7 +20,7 @@ use switchyard_trace::trace::{AnySink, Incident, Site};
 /// What a client asks for.
 #[derive(Clone, Copy)]
 pub(super) struct Order {
-    pub who: Who,
+    pub who: ClientId,
     /// Seeds its draws.
     pub key: u64,
     pub class: ClassId,
@@ -55,7 +55,7 @@ pub(super) struct Request {
 #[derive(Clone, Copy)]
 pub(super) struct Attempt {
     pub request: RequestId,
-    pub who: Who,
+    pub who: ClientId,
     pub class: ClassId,
     pub key: u64,
     pub number: u32,
@@ -108,7 +108,7 @@ impl World {
         let id = RequestId(state.next_request);
         state.next_request += 1;
         state.count_request(&order, self.now);
-        let own = self.regime.policies.client.and_then(|client| client.deadline);
+        let own = self.active_policies.policies.client.and_then(|client| client.deadline);
         let deadline = own.map_or(limit, |own| limit.min(self.now + own));
         let request = Request {
             order,
@@ -153,7 +153,7 @@ impl World {
         let held = if waited { 0 } else { caller.held.len() as u32 };
         let call = Call { now: self.now, retry: attempts > 0, held, ..caller.load };
         let (permit, guard) = caller.permit(&call);
-        self.tell_circuit(order.who, cause, sink);
+        self.emit_circuit(order.who, cause, sink);
         match permit {
             Permit::Send => self.send_attempt(id, &call, sink),
             _ if hedged => {}
@@ -197,7 +197,7 @@ impl World {
     /// Books the next task as an attempt. It has to come first: without latency a task is served while it is submitted.
     fn open_attempt(&mut self, id: RequestId, cause: Option<Seq>) {
         let (state, task, client) =
-            (state!(self), self.tasks.next_id(), self.regime.policies.client.unwrap_or_default());
+            (state!(self), self.tasks.next_id(), self.active_policies.policies.client.unwrap_or_default());
         let Some(request) = state.requests.get_mut(&id) else { return };
         request.live.push(task);
         let Request { order: Order { who, class, key, .. }, attempts: number, deadline, .. } = *request;
@@ -257,7 +257,7 @@ impl World {
         if late && attempt.stage == Stage::Open {
             self.signal_answer(task, false, attempt.cause, sink);
         }
-        if !late || self.regime.policies.client.is_some_and(|client| client.cancel) {
+        if !late || self.active_policies.policies.client.is_some_and(|client| client.cancel) {
             self.send(Site::Client(attempt.class), Site::Gateway, Body::Cancel { task }, attempt.cause, sink);
         }
         Some(attempt)
@@ -317,7 +317,7 @@ impl World {
             cause,
             Incident::AttemptFailed { request: id, task, reason },
         );
-        self.tell_circuit(order.who, cause, sink);
+        self.emit_circuit(order.who, cause, sink);
         let state = state!(self);
         let group = &mut state.groups[usize::from(order.who.source)];
         let Some(request) = state.requests.get_mut(&id) else { return };
@@ -370,7 +370,7 @@ impl World {
         for task in request.live {
             self.abandon(task, outcome == Err(Failure::Deadline), sink);
         }
-        self.tell_circuit(order.who, cause, sink);
+        self.emit_circuit(order.who, cause, sink);
         let state = state!(self);
         state.caller(order.who).held.remove(&id);
         state.count_end(order.who, request.retrying, outcome.is_ok());
@@ -385,7 +385,7 @@ impl World {
     }
 
     /// A place may have become free: the requests that wait at a client ask again, the oldest first.
-    fn wake(&mut self, who: Who, sink: &mut AnySink<'_>) {
+    fn wake(&mut self, who: ClientId, sink: &mut AnySink<'_>) {
         let mut asked = None;
         while let Some(&first) = state!(self).caller(who).held.first().filter(|first| asked != Some(**first)) {
             asked = Some(first);

@@ -43,7 +43,7 @@ impl World {
     pub(super) fn install_admission(&mut self) {
         let state = state!(self);
         let layers = state.groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
-        state.layers = vec![self.regime.policies.admit.build(); layers];
+        state.layers = vec![self.active_policies.policies.admit.build(); layers];
     }
 
     /// `None` for a task that has ended.
@@ -215,11 +215,11 @@ impl World {
     }
 
     pub(super) fn lift_bar(&mut self, node: NodeId) {
-        self.counts.disturbed = self.now;
+        self.counts.last_change_at = self.now;
         for control in &mut self.controls {
             if let Some(known) = control.dispatcher.nodes.get_mut(node.index()) {
                 known.up = control.ledger.node(node).accepts();
-                control.dispatcher.may_have_room();
+                control.dispatcher.may_have_capacity();
             }
         }
     }
@@ -285,7 +285,7 @@ impl World {
         let node = id.node;
         // Workers and containers are both numbered from 0, so their queues take turns.
         let number = self.replica_at(id).map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
-        let (queue, behind, since) = match self.regime.is_late() {
+        let (queue, behind, since) = match self.active_policies.is_late() {
             true => (0, self.dispatcher().central.len(), item.arrival),
             false => (number, self.workers[id].queue.len(), item.queued),
         };

@@ -1,10 +1,10 @@
 //! Client-side metrics.
 
 use super::Resilience;
-use super::callers::{Caller, Group, Who};
+use super::callers::{Caller, ClientId, Group};
 use super::outage::Outages;
 use super::requests::Order;
-use crate::stats::{ClassStats, Gatherer, Sample};
+use crate::stats::{ClassStats, Sample, TrendBuilder};
 use crate::view::{ClientFigures, ClientView, FailureCount, LayerFigures, SHOWN};
 use switchyard_base::clock::{Duration, SECOND, Time};
 use switchyard_base::failure::Failure;
@@ -36,7 +36,7 @@ pub(super) struct Tally {
     useful: Duration,
     latencies: ClassStats,
     failures: [FailureCount; Failure::ALL.len()],
-    trend: Gatherer,
+    trend: TrendBuilder,
     pub outages: Outages,
 }
 
@@ -48,7 +48,7 @@ impl Default for Tally {
             useful: Duration::ZERO,
             latencies: ClassStats::default(),
             failures: Failure::ALL.map(|(reason, _)| FailureCount { reason, requests: 0, last: None }),
-            trend: Gatherer::new(4, Duration::from_millis(500), |a, b| a + b),
+            trend: TrendBuilder::new(4, Duration::from_millis(500), |a, b| a + b),
             outages: Outages::default(),
         }
     }
@@ -98,7 +98,7 @@ impl Resilience {
         }
     }
 
-    pub(super) fn count_end(&mut self, who: Who, retrying: bool, answered: bool) {
+    pub(super) fn count_end(&mut self, who: ClientId, retrying: bool, answered: bool) {
         let figures = &mut self.group(who).figures;
         figures.answered += u64::from(answered);
         figures.failed += u64::from(!answered);

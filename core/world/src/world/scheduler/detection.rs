@@ -4,7 +4,7 @@
 //! again, that is recorded too, and its stale attempts are recalled.
 
 use crate::ledger::{Command, NodeRecord};
-use crate::world::control::propose::Grounds;
+use crate::world::control::propose::ProposalContext;
 use crate::world::scheduler::dispatch::{Dispatcher, Member};
 use crate::world::scheduler::nodes::combine;
 use crate::world::workers::worker::Worker;
@@ -49,7 +49,7 @@ impl Dispatcher {
                 self.members.push(member);
             }
         }
-        self.may_have_room();
+        self.may_have_capacity();
     }
 }
 
@@ -63,13 +63,13 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.regime.policies.detector.is_some() && !self.feed_monitor(control, node, sent) {
+        if self.active_policies.policies.detector.is_some() && !self.feed_monitor(control, node, sent) {
             return;
         }
         let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else { return };
         member.last_heard = self.now;
         if member.suspected && !member.removed {
-            self.propose(control, Command::NodeUp { node }, Grounds::of(cause), sink);
+            self.propose(control, Command::NodeUp { node }, ProposalContext::of(cause), sink);
         }
     }
 
@@ -86,7 +86,7 @@ impl World {
         let member = &mut dispatcher.members[node.index()];
         member.suspected = false;
         dispatcher.nodes[node.index()].up = accepts;
-        dispatcher.may_have_room();
+        dispatcher.may_have_capacity();
         self.forget_evictions(node);
         self.recall_strays(control, node, cause, sink);
         self.call_back(control, node, cause, sink);
@@ -95,12 +95,12 @@ impl World {
 
     /// When the silence of a node is too long; `None` where no heartbeats are watched.
     fn deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
-        if self.regime.policies.detector.is_some() {
+        if self.active_policies.policies.detector.is_some() {
             return self.monitor_deadline(control, node);
         }
         Some(
             self.controls[control.index()].dispatcher.members.get(node.index())?.last_heard
-                + self.regime.detect()?.timeout,
+                + self.active_policies.detect()?.timeout,
         )
     }
 
@@ -135,7 +135,7 @@ impl World {
         if self.now < deadline {
             return self.watch(control, node);
         }
-        self.propose(control, Command::NodeDown { node, silence }, Grounds::default(), sink);
+        self.propose(control, Command::NodeDown { node, silence }, ProposalContext::default(), sink);
     }
 
     /// Follows a committed `NodeDown`: the node's tasks and containers go elsewhere.
@@ -218,6 +218,6 @@ impl World {
             let believed = self.ledger().node(NodeId(place));
             believed.removed || believed.down != (worker.is_well() && !cut_off(NodeId(place)))
         };
-        self.regime.detect().is_none() || (0..).zip(&self.workers).all(knows)
+        self.active_policies.detect().is_none() || (0..).zip(&self.workers).all(knows)
     }
 }

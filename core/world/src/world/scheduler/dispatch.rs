@@ -7,7 +7,7 @@
 use crate::ledger::{Command, Outcome};
 use crate::world::World;
 use crate::world::containers::orchestrate::Orchestrator;
-use crate::world::control::propose::Grounds;
+use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::Body;
 use crate::world::scheduler::nodes::{Eligibility, Nodes, UNLIMITED};
 use crate::world::scheduler::place::request;
@@ -24,10 +24,11 @@ use switchyard_policies::balance::{BalancePolicy, Context, NodeState};
 use switchyard_policies::detect::Monitor;
 use switchyard_policies::place::{Outline, PlacePolicy, Placer};
 use switchyard_policies::predict::Predictor;
-use switchyard_policies::queue::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline, QueuePolicy};
+use switchyard_policies::queue::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline, QueuePolicy};
 use switchyard_scenario::{Binding, Policies};
 use switchyard_trace::trace::{
-    AnySink, CANDIDATES, Candidate, EventKind, RejectReason, RequeueReason, Rule, Site, Verdict, Who, Why,
+    AnySink, CANDIDATES, Candidate, CandidateId, DecisionReason, EventKind, RejectReason, RequeueReason, Rule, Site,
+    Verdict,
 };
 
 pub(in crate::world) struct Dispatcher {
@@ -62,7 +63,7 @@ pub(in crate::world) struct Dispatcher {
     /// When the central queue changes its order by itself.
     pub boost: TimerId,
     /// No node had room for this when it was last looked for, and none got more room since.
-    pub no_room_for: Option<Resources>,
+    pub no_capacity_for: Option<Resources>,
     pub orchestrator: Orchestrator,
 }
 
@@ -102,7 +103,7 @@ impl Clone for Dispatcher {
             undecided: self.undecided,
             blocked: self.blocked.clone(),
             boost: self.boost,
-            no_room_for: self.no_room_for,
+            no_capacity_for: self.no_capacity_for,
             orchestrator: self.orchestrator.clone(),
         }
     }
@@ -131,7 +132,7 @@ impl Dispatcher {
             undecided: false,
             blocked: Vec::new(),
             boost: TimerId::NONE,
-            no_room_for: None,
+            no_capacity_for: None,
             orchestrator: Orchestrator::default(),
         }
     }
@@ -149,7 +150,7 @@ impl Dispatcher {
     pub fn set_queue(&mut self, policy: &QueuePolicy, chance: Rng, now: Time) {
         if self.late {
             move_over(&mut self.central, build_queue(policy, chance), now);
-            self.may_have_room();
+            self.may_have_capacity();
         }
     }
 
@@ -175,11 +176,11 @@ impl Dispatcher {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn mark_eligible(&mut self, demand: &Resources) -> bool {
         let rule = self.rule(demand);
-        if self.no_room_for.is_some_and(|less| rule.need.fits(&less)) {
+        if self.no_capacity_for.is_some_and(|less| rule.need.fits(&less)) {
             return false;
         }
         let any = self.nodes.mark(rule);
-        self.no_room_for = (!any).then_some(rule.need);
+        self.no_capacity_for = (!any).then_some(rule.need);
         any
     }
 
@@ -216,9 +217,9 @@ impl Dispatcher {
 
     /// A node may have more room than before.
     #[inline]
-    pub fn may_have_room(&mut self) {
+    pub fn may_have_capacity(&mut self) {
         self.undecided = true;
-        self.no_room_for = None;
+        self.no_capacity_for = None;
         self.orchestrator.due |= !self.orchestrator.unplaced.is_empty();
     }
 
@@ -278,7 +279,7 @@ impl World {
         if dispatcher.limit.is_some_and(|limit| limit > 0 && dispatcher.central.len() >= limit as usize) {
             return self.reject(control, task, RejectReason::QueueFull, cause, sink);
         }
-        self.enqueue_central(control, task, Entrance::Arrived, cause, sink);
+        self.enqueue_central(control, task, EnqueueReason::Arrived, cause, sink);
     }
 
     /// A task came back: it waits again, or goes to another node.
@@ -299,7 +300,7 @@ impl World {
         {
             return;
         }
-        if !self.regime.is_late() {
+        if !self.active_policies.is_late() {
             return self.bind(control, task, cause, sink);
         }
         if self.is_member(task) {
@@ -310,9 +311,9 @@ impl World {
             return self.await_io(control, task);
         }
         let entrance = match reason {
-            RequeueReason::Preempted => Entrance::Preempted,
-            RequeueReason::SliceOver => Entrance::Expired,
-            _ => Entrance::Arrived,
+            RequeueReason::Preempted => EnqueueReason::Preempted,
+            RequeueReason::SliceOver => EnqueueReason::Expired,
+            _ => EnqueueReason::Arrived,
         };
         self.enqueue_central(control, task, entrance, cause, sink);
     }
@@ -322,11 +323,11 @@ impl World {
         &mut self,
         control: ReplicaId,
         task: TaskId,
-        entrance: Entrance,
+        entrance: EnqueueReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if entrance == Entrance::Arrived
+        if entrance == EnqueueReason::Arrived
             && let Some(task) = self.tasks.get_mut(task)
         {
             (task.mark, task.unspent) = (0, Duration::ZERO);
@@ -424,7 +425,7 @@ impl World {
         };
         let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
         let is_canary = canary.is_some();
-        let (balancer, place) = canary.unwrap_or((balancer, self.regime.policies.balance.index()));
+        let (balancer, place) = canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
         let balancer = balancer.of(set);
         if place == switchyard_policies::script::INDEX {
             balancer.show(item);
@@ -458,19 +459,19 @@ impl World {
         let Some(task) = self.tasks.get_mut(item.task) else { return };
         (task.given, task.given_at, task.held) = (item.remaining, self.now, held);
         (task.mark, task.unspent) = (item.mark, item.unspent);
-        let mut grounds = Grounds::of(cause);
+        let mut proposal_contexts = ProposalContext::of(cause);
         if sink.on {
             let among = self.explain_nodes(control, node, &item.demand);
-            grounds.why = Some(Why { rule, among });
+            proposal_contexts.why = Some(DecisionReason { rule, among });
         }
         let command = Command::Assign { task: item.task, node };
         if self.plane.is_some() {
-            return self.draft(control, command, grounds);
+            return self.draft(control, command, proposal_contexts);
         }
         // As a proposal that is recorded at once, but the task is at hand already.
         let outcome = self.controls[control.index()].ledger.apply(&command);
         let Outcome::Applied { attempt } = outcome else { return };
-        let cause = self.note(control, &command, outcome, grounds, sink);
+        let cause = self.note(control, &command, outcome, proposal_contexts, sink);
         self.order(control, Item { attempt, ..*item }, node, cause, sink);
     }
 
@@ -495,16 +496,16 @@ impl World {
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn order(&mut self, control: ReplicaId, item: Item, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let term = self.office_term(control);
+        let term = self.serving_term(control);
         self.send(Site::Control(control), Site::Worker(node), Body::Order { term, item }, cause, sink);
     }
 
     /// Completes what the balancer noted: marks the chosen node, which comes first, then the bound of a search, and adds
     /// the nodes that were ruled out. Returns how many nodes there were.
     fn explain_nodes(&mut self, control: ReplicaId, chosen: NodeId, demand: &Resources) -> u32 {
-        let searched = self.why.first().is_some_and(|first| first.who == Who::Bound);
+        let searched = self.why.first().is_some_and(|first| first.who == CandidateId::Bound);
         let bound = searched.then(|| self.why.remove(0));
-        let is_chosen = |candidate: &Candidate| candidate.who == Who::Node(chosen);
+        let is_chosen = |candidate: &Candidate| candidate.who == CandidateId::Node(chosen);
         match self.why.iter().position(is_chosen) {
             Some(place) => self.why.swap(0, place),
             None => self.why.insert(0, Candidate::node(chosen, 0)),
@@ -575,7 +576,7 @@ impl World {
             dispatcher.given.remove(place);
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
-        dispatcher.may_have_room();
+        dispatcher.may_have_capacity();
         if self.batch.is_some() {
             self.unbook_member(control, task);
         }
@@ -595,7 +596,7 @@ impl World {
                 self.bind(control, task, None, sink);
             }
         }
-        if !self.regime.is_late() {
+        if !self.active_policies.is_late() {
             return;
         }
         match self.controls[place].dispatcher.placer.defers() {
@@ -644,7 +645,7 @@ impl World {
     pub(in crate::world) fn keep(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
         let Some(item) = self.item(control, task) else { return };
         let host = (node, self.tasks.get(task).and_then(|task| task.container));
-        if !self.regime.is_late()
+        if !self.active_policies.is_late()
             && let Some(route) = self.route_for(control, &item)
             && let Some(index) = route.hosts.iter().position(|other| *other == host)
         {
@@ -662,7 +663,7 @@ impl World {
             (task.given, task.given_at, task.held) = (item.remaining, self.now, held);
         }
         if self.batch.is_some() {
-            self.book_member(control, task, node, held);
+            self.record_member(control, task, node, held);
         }
     }
 
@@ -701,6 +702,6 @@ pub(in crate::world) fn move_over(from: &mut Box<dyn QueueDiscipline>, to: Box<d
     sort_by_key(&mut items, |item| (item.queued.0, item.task.0));
     *from = to;
     for item in items {
-        from.enqueue(now, item, Entrance::Arrived);
+        from.enqueue(now, item, EnqueueReason::Arrived);
     }
 }

@@ -23,20 +23,20 @@ pub(in crate::world) enum Attempt {
     /// One of a round of placements of containers.
     Container { round: Arc<Round>, attempt: u32 },
     /// A task, and the nodes as they were.
-    Task(Arc<Moment>),
+    Task(Arc<PlacementSnapshot>),
 }
 
 /// What a placement rule saw when it placed a task.
 #[derive(Debug)]
-pub(in crate::world) struct Moment {
+pub(in crate::world) struct PlacementSnapshot {
     pub profile: Profile,
     pub demand: Resources,
-    pub nodes: Vec<Seen>,
+    pub nodes: Vec<NodeSnapshot>,
 }
 
 /// A node as it was.
 #[derive(Debug)]
-pub(in crate::world) struct Seen {
+pub(in crate::world) struct NodeSnapshot {
     pub node: NodeId,
     pub capacity: Resources,
     pub free: Resources,
@@ -109,7 +109,7 @@ impl World {
     }
 
     /// The decision about a task once more, by the kube-scheduler itself.
-    fn replay(&self, moment: &Moment) -> Option<Funnel> {
+    fn replay(&self, moment: &PlacementSnapshot) -> Option<Funnel> {
         use crate::world::containers::orchestrate::pod;
         let mut scheduler = Scheduler::new(moment.profile.clone()).ok()?;
         for seen in &moment.nodes {

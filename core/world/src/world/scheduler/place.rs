@@ -2,9 +2,9 @@
 //! with what they have free, and says which goes where, one after the other.
 
 use crate::world::World;
-use crate::world::clients::keys::KeyBook;
+use crate::world::clients::keys::KeyTable;
 use crate::world::clients::source::Tasks;
-use crate::world::scheduler::explain::{Attempt, Moment, Seen};
+use crate::world::scheduler::explain::{Attempt, NodeSnapshot, PlacementSnapshot};
 use crate::world::setup::Setup;
 use std::sync::Arc;
 use switchyard_base::ids::{ReplicaId, TaskId};
@@ -14,7 +14,7 @@ use switchyard_trace::trace::{AnySink, Rule};
 
 /// A task that needs a node, as policies see it.
 #[inline(always)]
-pub(in crate::world) fn request<'a>(keys: &'a KeyBook, tasks: &Tasks, setup: &Setup, item: &Item) -> Request<'a> {
+pub(in crate::world) fn request<'a>(keys: &'a KeyTable, tasks: &Tasks, setup: &Setup, item: &Item) -> Request<'a> {
     let task = tasks.get(item.task);
     Request {
         task: item.task,
@@ -42,7 +42,7 @@ impl World {
                     return self.make_room(control, sink);
                 }
                 let Some(item) = dispatcher.central.dequeue(self.now) else { return };
-                let rule = Rule::Queue(self.regime.policies.queue.index() as u8);
+                let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
                 self.settle(control, &item, node, rule, None, sink);
                 continue;
             }
@@ -57,7 +57,7 @@ impl World {
                 kilometres: &|a, b| setup.kilometres(a, b),
                 why: if sink.on { Some(&mut self.why) } else { None },
             };
-            if self.regime.policies.place.script().is_some() {
+            if self.active_policies.policies.place.script().is_some() {
                 dispatcher.placer.show(&waiting[0]);
             }
             let profile = if sink.on { dispatcher.placer.profile() } else { None };
@@ -69,7 +69,7 @@ impl World {
             // `first_waiting` puts the head of the queue first.
             if let Some(profile) = profile {
                 let demand = requests[placement.task].demand;
-                let moment = Moment { profile, demand, nodes: seen(&dispatcher.nodes) };
+                let moment = PlacementSnapshot { profile, demand, nodes: seen(&dispatcher.nodes) };
                 self.attempt = Some(Attempt::Task(Arc::new(moment)));
             }
             let item = match placement.task {
@@ -80,13 +80,13 @@ impl World {
             debug_assert_eq!(item.task, chosen, "the queue gives what it showed");
             dispatcher.mark_eligible(&item.demand);
             dispatcher.made_room = false;
-            let rule = Rule::Place(self.regime.policies.place.index() as u8);
+            let rule = Rule::Place(self.active_policies.policies.place.index() as u8);
             self.settle(control, &item, placement.node, rule, None, sink);
         }
     }
 
     /// What a rule that can say why would make of a task that waits in the central queue, were it to place that now.
-    pub(in crate::world) fn question(&self, task: TaskId) -> Option<Moment> {
+    pub(in crate::world) fn question(&self, task: TaskId) -> Option<PlacementSnapshot> {
         let dispatcher = self.dispatcher();
         let profile = dispatcher.placer.profile()?;
         let mut demand = None;
@@ -95,7 +95,7 @@ impl World {
                 demand = Some(item.demand);
             }
         });
-        Some(Moment { profile, demand: demand?, nodes: seen(&dispatcher.nodes) })
+        Some(PlacementSnapshot { profile, demand: demand?, nodes: seen(&dispatcher.nodes) })
     }
 
     /// The first that wait in the central queue, as many as the placement rule looks at.
@@ -126,7 +126,7 @@ impl World {
 }
 
 /// The nodes as the dispatcher knows them.
-fn seen(nodes: &[NodeState]) -> Vec<Seen> {
+fn seen(nodes: &[NodeState]) -> Vec<NodeSnapshot> {
     let there = nodes.iter().filter(|state| !state.removed);
-    there.map(|&NodeState { id: node, capacity, free, up, .. }| Seen { node, capacity, free, up }).collect()
+    there.map(|&NodeState { id: node, capacity, free, up, .. }| NodeSnapshot { node, capacity, free, up }).collect()
 }

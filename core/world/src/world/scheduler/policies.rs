@@ -18,7 +18,7 @@ use switchyard_policies::queue::{QueueDiscipline, QueuePolicy};
 use switchyard_scenario::{Binding, Detect, Policies};
 use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 
-pub(in crate::world) struct Regime {
+pub(in crate::world) struct ActivePolicies {
     pub policies: Policies,
     /// How often workers send heartbeats, if they do.
     pub heartbeat: Option<Duration>,
@@ -28,13 +28,13 @@ pub(in crate::world) struct Regime {
     pub context_switch: Duration,
 }
 
-impl Clone for Regime {
+impl Clone for ActivePolicies {
     fn clone(&self) -> Self {
         Self { policies: self.policies.clone(), discipline: self.discipline.boxed_clone(), ..*self }
     }
 }
 
-impl Regime {
+impl ActivePolicies {
     pub fn new(policies: &Policies) -> Self {
         let heartbeat = policies.detect.as_ref().map(|detect| detect.heartbeat);
         Self {
@@ -95,13 +95,13 @@ impl World {
         boot: u32,
         stream: usize,
     ) -> Box<dyn QueueDiscipline> {
-        if self.regime.is_late() {
+        if self.active_policies.is_late() {
             return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
         }
         // A replica that is alone on its node draws what the node would.
         let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
         let name = format!("queue/{node}/{boot}/{stream}{replica}");
-        let mut queue = build_queue(&self.regime.policies.queue, Rng::stream(self.setup.seed, &name));
+        let mut queue = build_queue(&self.active_policies.policies.queue, Rng::stream(self.setup.seed, &name));
         queue.set_local();
         queue
     }
@@ -133,9 +133,9 @@ impl World {
         };
         let cause = self.emit(sink, Site::Control(control), cause, EventKind::PolicyChanged { family, index });
         match choice {
-            Choice::Balance(policy) => self.regime.policies.balance = policy,
-            Choice::Place(policy) => self.regime.policies.place = policy,
-            Choice::Predict(policy) => self.regime.policies.predict = policy,
+            Choice::Balance(policy) => self.active_policies.policies.balance = policy,
+            Choice::Place(policy) => self.active_policies.policies.place = policy,
+            Choice::Predict(policy) => self.active_policies.policies.predict = policy,
             Choice::Queue(policy) => self.note_queue(&policy, sink),
         }
         cause
@@ -143,10 +143,10 @@ impl World {
 
     /// Another discipline is in force. Between one that shares processors and one that does not, whatever runs waits again.
     fn note_queue(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
-        let shared = self.regime.discipline.shares();
+        let shared = self.active_policies.discipline.shares();
         let rule = Rule::Queue(policy.index() as u8);
-        self.regime.set_queue(policy);
-        let shares = self.regime.discipline.shares();
+        self.active_policies.set_queue(policy);
+        let shares = self.active_policies.discipline.shares();
         self.tasks.forget_marks();
         let stream = self.choices.len();
         self.workers.iter_mut().for_each(|worker| worker.queue_stream = stream);
@@ -156,7 +156,7 @@ impl World {
                 self.vacate(id, rule, sink);
                 self.workers[id].set_sharing(shares, self.now);
             }
-            if !self.regime.is_late() {
+            if !self.active_policies.is_late() {
                 let queue = self.local_queue(id, self.workers[id.node.index()].boot, stream);
                 move_over(&mut self.workers[id].queue, queue, self.now);
                 self.workers[id].forget_marks();
@@ -192,9 +192,9 @@ impl World {
 
     /// What rules the tasks that run on a server: its own queue, or with late binding the discipline in force.
     #[inline]
-    pub(in crate::world) fn ruling(&self, id: ServerId) -> &dyn QueueDiscipline {
-        match self.regime.is_late() {
-            true => &*self.regime.discipline,
+    pub(in crate::world) fn discipline_of(&self, id: ServerId) -> &dyn QueueDiscipline {
+        match self.active_policies.is_late() {
+            true => &*self.active_policies.discipline,
             false => &*self.workers[id].queue,
         }
     }

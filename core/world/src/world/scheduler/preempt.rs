@@ -75,7 +75,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let body = Body::Recall { task, attempt, term: self.office_term(control) };
+        let body = Body::Recall { task, attempt, term: self.serving_term(control) };
         self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
     }
 }
@@ -130,7 +130,7 @@ impl World {
     pub(in crate::world) fn track_given(&mut self, control: ReplicaId) {
         self.controls[control.index()].dispatcher.given.clear();
         self.controls[control.index()].dispatcher.recalled.clear();
-        if !self.regime.is_late() || !self.controls[control.index()].dispatcher.keeps_given() {
+        if !self.active_policies.is_late() || !self.controls[control.index()].dispatcher.keeps_given() {
             return;
         }
         for node in (0..self.workers.len() as u16).map(NodeId) {

@@ -12,7 +12,7 @@ use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, T
 use switchyard_base::rng::Rng;
 use switchyard_policies::balance::{BalancePolicy, Balancer, NodeState};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{Candidate, Who};
+use switchyard_trace::trace::{Candidate, CandidateId};
 
 /// Beyond so many sets, shards and sizes get no state of their own: a balancer's may be a table of 100 kB.
 const SETS_MAX: usize = 64;
@@ -229,7 +229,7 @@ impl World {
             let mut is_listed = vec![false; dispatcher.nodes.len()];
             is_listed[node.index()] = true;
             self.why.retain_mut(|Candidate { who, .. }| {
-                let Who::Node(id) = who else { return true };
+                let CandidateId::Node(id) = who else { return true };
                 let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
                 is_chosen || is_listed.get_mut(id.index()).is_some_and(|listed| !std::mem::replace(listed, true))
             });

@@ -7,7 +7,7 @@ use crate::world::control::node::{ControlNode, Replica};
 use crate::world::workers::worker::Worker;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_consensus::{Protocol as _, Role, Status};
-use switchyard_trace::predicate::{Facts, Gauge, NodeState, TaskState, Who};
+use switchyard_trace::predicate::{Facts, Gauge, NodeGroup, NodeState, TaskState};
 
 impl Facts for World {
     fn time(&self) -> f64 {
@@ -22,17 +22,17 @@ impl Facts for World {
         (self.dispatcher().central.len() + self.dispatcher().parked().count()) as u64
     }
 
-    fn count(&self, who: Who, state: Option<NodeState>) -> u64 {
+    fn count(&self, who: NodeGroup, state: Option<NodeState>) -> u64 {
         let is = |found: Option<bool>| found.unwrap_or(false);
         let count = match who {
-            Who::Workers => {
+            NodeGroup::Workers => {
                 let here = |(place, worker): &(u16, &Worker)| match state {
                     None => !worker.removed,
                     Some(state) => is(self.worker_is(*place, worker, state)),
                 };
                 (0..).zip(&self.workers).filter(here).count()
             }
-            Who::Control => {
+            NodeGroup::Control => {
                 let replicas = self.controls.iter().filter_map(|node| node.replica.as_deref());
                 replicas.filter(|replica| state.is_none_or(|state| is(control_is(replica, state)))).count()
             }

@@ -20,7 +20,7 @@ impl World {
 
     /// The first reservations of a central queue that backfills, the earliest first.
     pub fn reservations(&self) -> Vec<(TaskId, Time)> {
-        if !["easy", "conservative"].contains(&self.regime.policies.queue.key()) {
+        if !["easy", "conservative"].contains(&self.active_policies.policies.queue.key()) {
             return Vec::new();
         }
         // The key of these disciplines is the planned start.

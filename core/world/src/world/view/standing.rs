@@ -14,7 +14,7 @@ impl World {
         let Some(worker) = self.workers.get(node.index()) else { return keys };
         let central = &*self.dispatcher().central;
         for server in worker.servers() {
-            let discipline = if self.regime.is_late() { central } else { &*server.queue };
+            let discipline = if self.active_policies.is_late() { central } else { &*server.queue };
             let mut note = |item: &Item| {
                 if let Some(place) = tasks.iter().position(|task| *task == item.task) {
                     missing -= usize::from(keys[place].replace(discipline.key(self.now, item)).is_none());
@@ -33,7 +33,7 @@ impl World {
     pub fn time_slice(&self, node: NodeId, task: TaskId) -> Option<[Duration; 2]> {
         let (server, running) = self.running_on(node, task)?;
         let left = running.slice.map(|_| server.unspent(running, self.now))?;
-        let discipline = if self.regime.is_late() { &self.regime.discipline } else { &server.queue };
+        let discipline = if self.active_policies.is_late() { &self.active_policies.discipline } else { &server.queue };
         Some([discipline.slice(&running.item)?.max(left), left])
     }
 

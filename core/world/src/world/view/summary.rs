@@ -24,11 +24,11 @@ impl World {
             next: self.next,
             until: self.setup.until,
             over: self.is_over(),
-            binding: self.regime.policies.binding,
-            queue_policy: policy_view(&self.regime.policies.queue),
-            balance_policy: policy_view(&self.regime.policies.balance),
-            place_policy: policy_view(&self.regime.policies.place),
-            predict_policy: policy_view(&self.regime.policies.predict),
+            binding: self.active_policies.policies.binding,
+            queue_policy: policy_view(&self.active_policies.policies.queue),
+            balance_policy: policy_view(&self.active_policies.policies.balance),
+            place_policy: policy_view(&self.active_policies.policies.place),
+            predict_policy: policy_view(&self.active_policies.policies.predict),
             classes: self.class_views(),
             control: self.control_views(),
             broken: self.broken,
@@ -93,7 +93,7 @@ impl World {
             utilisation: if owned > 0 { used as f64 / owned as f64 } else { 0.0 },
             mean_in_system: mean_waiting + mean_running + self.flow.mean_blocked(self.now),
             mean_waiting,
-            prediction_error: self.misjudged.mean(),
+            prediction_error: self.prediction_error.mean(),
             balance: jain(in_service().map(service)),
             fairness: self.fairness(all.fairness),
             missed: self.counts.missed + overdue.len() as u64,
@@ -223,8 +223,8 @@ impl World {
         let blocked = self.dispatcher().blocked.iter();
         let blocked = blocked.filter_map(|(task, until)| Some((self.task_detail(*task)?.task, *until)));
         view.blocked = blocked_views(blocked);
-        if self.regime.is_late() {
-            view.limit = self.regime.policies.queue_limit;
+        if self.active_policies.is_late() {
+            view.limit = self.active_policies.policies.queue_limit;
         }
         view
     }
@@ -239,7 +239,7 @@ impl World {
 
     fn queue_view(&self, queue: &dyn QueueDiscipline) -> QueueView {
         let mut items = Vec::new();
-        if self.regime.policies.queue.script().is_some() {
+        if self.active_policies.policies.queue.script().is_some() {
             // A script's keys are dear, and finer than scores.
             items.extend(queue.first(self.now, usize::MAX).into_iter().map(|item| (0, item)));
         } else {
@@ -266,7 +266,11 @@ impl World {
         queue.length = worker.waiting();
         let unread = worker.unread_orders().filter_map(|item| self.task_view(item));
         queue.tasks.extend(unread.take(SHOWN - queue.tasks.len()));
-        queue.limit = self.regime.policies.queue_limit.filter(|_| !self.regime.is_late() && worker.replicas.len() < 2);
+        queue.limit = self
+            .active_policies
+            .policies
+            .queue_limit
+            .filter(|_| !self.active_policies.is_late() && worker.replicas.len() < 2);
         let blocked = worker.blocked();
         queue.blocked =
             blocked_views(blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))));

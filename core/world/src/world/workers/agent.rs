@@ -8,7 +8,7 @@ mod freeze;
 mod health;
 mod run;
 
-use crate::ledger::Told;
+use crate::ledger::ContainerReport;
 use crate::view::ContainerStatus;
 use crate::world::network::message::Body;
 use crate::world::workers::replica::State;
@@ -42,7 +42,7 @@ pub(in crate::world) struct Hosted {
     pub due: Time,
     timer: TimerId,
     /// What was told of it last.
-    told: Told,
+    told: ContainerReport,
     pub restarts: u32,
     /// Failures in a row.
     failures: u32,
@@ -101,7 +101,7 @@ impl Hosted {
             phase: Phase::Waiting,
             due: Time::NEVER,
             timer: TimerId::NONE,
-            told: Told { status: ContainerStatus::Placed, restarts: 0, serial: 0 },
+            told: ContainerReport { status: ContainerStatus::Placed, restarts: 0, serial: 0 },
             restarts: 0,
             failures: 0,
             failed: 0,
@@ -196,7 +196,7 @@ impl World {
         let cause =
             self.emit(sink, Site::Worker(node), None, EventKind::ContainerPulling { container, node, due: there });
         self.enter(node, container, Phase::Pulling, there);
-        self.tell_state(node, container, ContainerStatus::Pulling, cause, sink);
+        self.report_state(node, container, ContainerStatus::Pulling, cause, sink);
     }
 
     /// Puts a container into another phase, until `due`.
@@ -277,11 +277,11 @@ impl World {
             self.arm_shared(ServerId::own(node));
             self.must_schedule(node);
         }
-        self.tell_state(node, container, status, cause, sink);
+        self.report_state(node, container, status, cause, sink);
     }
 
     /// Tells the control plane how far a container is.
-    fn tell_state(
+    fn report_state(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -291,7 +291,7 @@ impl World {
     ) {
         let Some(hosted) = self.hosted(node, container) else { return };
         let serial = hosted.told.serial + 1;
-        hosted.told = Told { status, restarts: hosted.restarts, serial };
+        hosted.told = ContainerReport { status, restarts: hosted.restarts, serial };
         let (attempt, state, over) = (hosted.attempt, hosted.told, hosted.phase == Phase::Over);
         if over && self.plane.is_none() {
             self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);

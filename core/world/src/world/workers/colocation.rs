@@ -7,21 +7,21 @@ use crate::world::workers::agent::Phase;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 use switchyard_base::ids::{NodeId, Resources};
-use switchyard_policies::queue::{Entrance, Item};
+use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_trace::trace::{AnySink, Exit};
 
 impl World {
     /// Puts a task into the queue of a server.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn enqueue_local(&mut self, id: ServerId, item: Item, entrance: Entrance) {
-        let is_misfit = id.slot == 0 && self.is_misfit(&self.workers[id.node.index()], &item);
-        self.workers[id.node.index()].must_sift |= is_misfit;
+    pub(in crate::world) fn enqueue_local(&mut self, id: ServerId, item: Item, entrance: EnqueueReason) {
+        let lacks_capacity = id.slot == 0 && self.lacks_capacity(&self.workers[id.node.index()], &item);
+        self.workers[id.node.index()].must_sift |= lacks_capacity;
         self.workers[id].queue.enqueue(self.now, item, entrance);
     }
 
     /// True when containers leave a task no room: its order was on the way while one of them was placed.
     #[inline]
-    pub(in crate::world) fn is_misfit(&self, worker: &Worker, item: &Item) -> bool {
+    pub(in crate::world) fn lacks_capacity(&self, worker: &Worker, item: &Item) -> bool {
         !worker.agent.hosted.is_empty() && !self.fits_beside_containers(worker, &item.demand)
     }
 

@@ -7,13 +7,13 @@ use crate::world::workers::server::{Running, Server, ServerId};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{Seq, TaskId};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{AnySink, Candidate, Why};
+use switchyard_trace::trace::{AnySink, Candidate, DecisionReason};
 
 /// The decision for an attempt, kept for the event of its start.
 #[derive(Clone)]
 pub(in crate::world) struct Switch {
     to: (TaskId, u32),
-    why: Why,
+    why: DecisionReason,
     compared: Vec<Candidate>,
     cause: Option<Seq>,
 }
@@ -36,11 +36,11 @@ impl World {
     /// Charges context switches under every discipline, as exercises do. In a scenario only round robin has such a parameter.
     #[doc(hidden)]
     pub fn set_context_switch(&mut self, length: Duration) {
-        self.regime.context_switch = length;
+        self.active_policies.context_switch = length;
     }
 
     #[cold]
-    pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, why: Why, cause: Option<Seq>) {
+    pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, why: DecisionReason, cause: Option<Seq>) {
         let (server, item) = (&mut self.workers[id], running.item);
         server.switches.push(Switch {
             to: (item.task, item.attempt),

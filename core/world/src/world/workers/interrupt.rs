@@ -78,7 +78,8 @@ impl World {
         self.hold_server(id);
         for index in 0..self.workers[id].running.len() {
             let item = Item { unspent: Duration::ZERO, ..self.workers[id].running[index].item };
-            self.workers[id].running[index].slice = self.ruling(id).slice(&item).filter(|_| !self.is_member(item.task));
+            self.workers[id].running[index].slice =
+                self.discipline_of(id).slice(&item).filter(|_| !self.is_member(item.task));
         }
         self.resume_server(id);
     }

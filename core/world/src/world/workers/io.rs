@@ -12,7 +12,7 @@ use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_base::pending::Rank;
-use switchyard_policies::queue::{Entrance, Item};
+use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_scenario::Io;
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
@@ -45,11 +45,11 @@ impl World {
         let (mut item, started) = self.take_off(id, place);
         let Item { task, attempt, .. } = item;
         let remaining = item.left.get();
-        let late = self.regime.is_late();
+        let late = self.active_policies.is_late();
         if let Some(known) = self.tasks.get(task).filter(|_| late) {
             item.mark = known.mark;
         }
-        self.ruling(id).block(&mut item);
+        self.discipline_of(id).block(&mut item);
         let length = self.tasks.get(task).and_then(|task| task.traits.io).map_or(Duration::ZERO, |io| io.length);
         let until = self.now + length;
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
@@ -83,7 +83,7 @@ impl World {
         let Blocked { item, cause, .. } = self.workers[id].blocked.swap_remove(index);
         self.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
         let item = Item { queued: now, ..item };
-        self.enqueue_local(id, item, Entrance::Unblocked);
+        self.enqueue_local(id, item, EnqueueReason::Unblocked);
         self.must_schedule(node);
     }
 
@@ -106,6 +106,6 @@ impl World {
         let Some(place) = waited else { return };
         node.dispatcher.blocked.swap_remove(place);
         let cause = self.emit(sink, Site::Control(control), None, EventKind::TaskUnblocked { task });
-        self.enqueue_central(control, task, Entrance::Unblocked, cause, sink);
+        self.enqueue_central(control, task, EnqueueReason::Unblocked, cause, sink);
     }
 }

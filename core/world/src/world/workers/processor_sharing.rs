@@ -153,7 +153,7 @@ impl Server {
 
     /// Where the attempt whose timer is due stands among those that run.
     #[inline]
-    pub fn place_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
+    pub fn index_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
         let is_due = |run: RunKey| run.0 == task && run.1 as u8 == attempt;
         let shared =
             |share: &Share| share.stops.first().filter(|(_, run)| is_due(*run)).map(|(_, run)| share.places[run]);

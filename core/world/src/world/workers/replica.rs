@@ -81,7 +81,7 @@ impl World {
         let capacity = endpoints.capacity_on(&worker.own.capacity);
         let mut server =
             Server::new(capacity, worker.speed, self.local_queue(id, worker.boot, worker.queue_stream), self.now);
-        server.set_sharing(self.regime.discipline.shares(), self.now);
+        server.set_sharing(self.active_policies.discipline.shares(), self.now);
         server.is_held = hosted.run.hung;
         let state = if hosted.run.hung { State::Hung } else { State::Serving };
         let [busy, cpu] = [Gauge::default(); 2];

@@ -12,7 +12,7 @@
 
 use crate::world::network::link::Envelope;
 use crate::world::network::message::Body;
-use crate::world::workers::results::Kept;
+use crate::world::workers::results::StoredResult;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -36,22 +36,22 @@ const REMEMBERED: usize = 64;
 
 /// A report that is not acknowledged: which control nodes were told, and when the last of them was.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Said {
+pub(in crate::world) struct UnackedReport {
     body: Body,
     told: ReplicaSet,
     at: Time,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(in crate::world) struct Post {
+pub(in crate::world) struct ReportOutbox {
     /// Who leads, as far as it knows.
     pub leader: ReplicaId,
     /// The highest term it has heard of.
     pub term: u32,
     /// Its unacknowledged reports, oldest first.
-    pub unacked: Vec<Said>,
+    pub unacked: Vec<UnackedReport>,
     /// The results among these, in a scenario with `disks.results`.
-    pub results: Vec<Kept>,
+    pub results: Vec<StoredResult>,
     timer: Option<TimerId>,
     /// Whom it asked last, and the leader that it had before; `None` once it was answered.
     asked: Option<(ReplicaId, ReplicaId)>,
@@ -67,7 +67,7 @@ pub(in crate::world) struct Post {
     highest: Option<TaskId>,
 }
 
-impl Post {
+impl ReportOutbox {
     /// Forgets what is not on the disk.
     pub fn forget(&mut self) {
         let results = std::mem::take(&mut self.results);
@@ -93,7 +93,7 @@ impl Post {
                 return Some(before);
             }
         }
-        let is_overdue = |said: &Said| said.at + PATIENCE <= now;
+        let is_overdue = |said: &UnackedReport| said.at + PATIENCE <= now;
         if !self.mute.is_empty() && !self.unacked.iter().any(is_overdue) {
             return None;
         }
@@ -127,13 +127,13 @@ impl World {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn tell(&mut self, node: NodeId, body: Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         match self.plane.is_some() {
-            true => self.tell_replicated(node, body, cause, sink),
+            true => self.report_replicated(node, body, cause, sink),
             false => self.send(Site::Worker(node), Site::Control(ReplicaId(0)), body, cause, sink),
         }
     }
 
     #[inline(never)]
-    fn tell_replicated(&mut self, node: NodeId, body: Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn report_replicated(&mut self, node: NodeId, body: Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if let Some(plane) = &mut self.plane {
             let post = &mut plane.posts[node.index()];
             if let Body::State { container, .. } = body {
@@ -141,11 +141,11 @@ impl World {
                 let earlier = |said: &Body| matches!(said, Body::State { container: other, .. } if *other == container);
                 post.settle(earlier);
             }
-            post.unacked.push(Said { body, told: ReplicaSet::EMPTY.with(post.leader), at: self.now });
+            post.unacked.push(UnackedReport { body, told: ReplicaSet::EMPTY.with(post.leader), at: self.now });
             if let Body::Report { task, attempt, corrupted } = body
                 && plane.disks.is_some_and(|disks| disks.results)
             {
-                post.results.push(Kept { task, attempt, corrupted });
+                post.results.push(StoredResult { task, attempt, corrupted });
             }
             if let Some(attempt) = about(&body) {
                 post.over.push_back(attempt);
@@ -191,7 +191,7 @@ impl World {
 
     /// Tells the leader everything that is not acknowledged.
     fn repeat_reports(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.say_again(node, |_, _| true, cause, sink);
+        self.resend_reports(node, |_, _| true, cause, sink);
     }
 
     /// A control node that gives orders turns out to lead, and another one was believed to: what only that one was told may
@@ -201,13 +201,13 @@ impl World {
         if let Some(plane) = &mut self.plane {
             plane.posts[node.index()].leader = leader;
         }
-        self.say_again(node, |said, leader| !said.told.contains(leader), cause, sink);
+        self.resend_reports(node, |said, leader| !said.told.contains(leader), cause, sink);
     }
 
-    fn say_again(
+    fn resend_reports(
         &mut self,
         node: NodeId,
-        which: fn(&Said, ReplicaId) -> bool,
+        which: fn(&UnackedReport, ReplicaId) -> bool,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -239,7 +239,12 @@ impl World {
     /// What a worker makes of a message of a replicated control plane before it does what it says; true when it is to
     /// do so.
     #[inline(never)]
-    pub(in crate::world) fn heed(&mut self, node: NodeId, envelope: &Envelope, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn accept_from_leader(
+        &mut self,
+        node: NodeId,
+        envelope: &Envelope,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
         let cause = envelope.cause;
         let Site::Control(from) = envelope.from else { return false };
         let Some(plane) = &mut self.plane else { return true };

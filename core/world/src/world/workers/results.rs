@@ -12,14 +12,14 @@ use switchyard_trace::trace::{AnySink, DiskEvent, Site};
 
 /// The result of one attempt.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::world) struct Kept {
+pub(in crate::world) struct StoredResult {
     pub task: TaskId,
     pub attempt: u32,
     pub corrupted: bool,
 }
 
 impl World {
-    pub(in crate::world) fn results_of(&self, node: NodeId) -> &[Kept] {
+    pub(in crate::world) fn results_of(&self, node: NodeId) -> &[StoredResult] {
         self.plane.as_ref().map_or(&[], |plane| &plane.posts[node.index()].results)
     }
 
@@ -47,7 +47,7 @@ impl World {
         let checks = self.disks().checksums != Checksums::None;
         let Some(plane) = &mut self.plane else { return };
         // Telling writes each of them again.
-        for Kept { task, attempt, corrupted } in std::mem::take(&mut plane.posts[node.index()].results) {
+        for StoredResult { task, attempt, corrupted } in std::mem::take(&mut plane.posts[node.index()].results) {
             if corrupted && checks {
                 self.note_disk(Site::Worker(node), DiskEvent::ResultDiscarded { task, node }, cause, sink);
             } else {

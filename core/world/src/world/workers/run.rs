@@ -12,8 +12,8 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_base::order::last_first;
 use switchyard_base::pending::Rank;
-use switchyard_policies::queue::{Entrance, Item};
-use switchyard_trace::trace::{AnySink, Candidate, EventKind, Rule, Site, Verdict, Why};
+use switchyard_policies::queue::{EnqueueReason, Item};
+use switchyard_trace::trace::{AnySink, Candidate, DecisionReason, EventKind, Rule, Site, Verdict};
 
 impl World {
     /// Lets a worker start whatever it can start now.
@@ -46,12 +46,12 @@ impl World {
                 server.show_itself(id.node, now);
             }
             let Some(&head) = server.queue.peek(now) else { return };
-            if server.has_room(&head.demand) {
-                let mut why = Why { rule: Rule::Order, among: 1 };
-                if sink.on && !self.regime.is_late() {
+            if server.has_capacity(&head.demand) {
+                let mut why = DecisionReason { rule: Rule::Order, among: 1 };
+                if sink.on && !self.active_policies.is_late() {
                     server.queue.explain(now, &head, &mut self.why);
-                    let rule = Rule::Queue(self.regime.policies.queue.index() as u8);
-                    why = Why { rule, among: server.queue.len() as u32 };
+                    let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
+                    why = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
                 let Some(ref item) = server.queue.dequeue(now) else { return };
                 self.start(id, item, why, None, sink);
@@ -79,7 +79,7 @@ impl World {
             free.fits(&head.demand)
         });
         let Some(last) = enough else { return false };
-        let rule = Rule::Queue(self.regime.policies.queue.index() as u8);
+        let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
         for ((key, _, task), _) in &victims[..=last] {
             let place = self.workers[id].running.iter().position(|running| running.item.task == *task);
             if sink.on {
@@ -99,7 +99,7 @@ impl World {
         &mut self,
         id: ServerId,
         item: &Item,
-        why: Why,
+        why: DecisionReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -110,11 +110,14 @@ impl World {
         let server = &mut self.workers[id];
         server.meter(now);
         server.free.take(&server.need(&item.demand));
-        let discipline = if self.regime.is_late() { &self.regime.discipline } else { &server.queue };
+        let discipline = if self.active_policies.is_late() { &self.active_policies.discipline } else { &server.queue };
         let slice = discipline.slice(item).filter(|_| !is_member);
         let switches = server.last_task.is_some_and(|last| last != item.task);
-        let switch =
-            if switches { discipline.context_switch().max(self.regime.context_switch) } else { Duration::ZERO };
+        let switch = if switches {
+            discipline.context_switch().max(self.active_policies.context_switch)
+        } else {
+            Duration::ZERO
+        };
         server.last_task = Some(item.task);
         if !switch.is_zero() {
             return self.begin_switch(id, Running::new(item, slice, now, now + switch), why, cause);
@@ -129,7 +132,7 @@ impl World {
         id: ServerId,
         item: &Item,
         slice: Option<Duration>,
-        why: Why,
+        why: DecisionReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -162,7 +165,7 @@ impl World {
         }
         let whole = server.time_for(running.item.left.get().saturating_sub(running.io_at));
         // An I/O at the end of a slice is an end of the slice too, so it comes when that does.
-        let cut = |late| if self.ruling(id).arrival_first() { late } else { Rank::EarlySlice };
+        let cut = |late| if self.discipline_of(id).arrival_first() { late } else { Rank::EarlySlice };
         let (time, rank) = match running.slice {
             _ if server.switch_to(&running.item).is_some() => (Duration::ZERO, Rank::Completion),
             Some(slice) if slice < whole => (slice, cut(Rank::Slice)),
@@ -178,8 +181,8 @@ impl World {
     #[inline]
     pub(in crate::world) fn on_run_end(&mut self, node: NodeId, task: TaskId, attempt: u8, sink: &mut AnySink<'_>) {
         let now = self.now;
-        let own = self.workers[node.index()].own.place_of_due(task, attempt).map(|index| (ServerId::own(node), index));
-        let Some((id, place)) = own.or_else(|| self.find_on(node, |server| server.place_of_due(task, attempt))) else {
+        let own = self.workers[node.index()].own.index_of_due(task, attempt).map(|index| (ServerId::own(node), index));
+        let Some((id, place)) = own.or_else(|| self.find_on(node, |server| server.index_of_due(task, attempt))) else {
             return;
         };
         let server = &self.workers[id];
@@ -197,11 +200,11 @@ impl World {
     fn on_slice_end(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
         let (now, server) = (self.now, &self.workers[id]);
         let item = server.progress(&server.running[place], now);
-        let late = self.regime.is_late();
+        let late = self.active_policies.is_late();
         // A network without latency shows a server the central queue.
         let someone_waits =
             if late { !self.controls[0].dispatcher.central.is_empty() } else { !server.queue.is_empty() };
-        if someone_waits || self.ruling(id).requeues_alone() || late && self.network.takes_time() {
+        if someone_waits || self.discipline_of(id).requeues_alone() || late && self.network.takes_time() {
             self.stop(id, place, None, Rule::Slice, Stopped::SliceOver, None, sink);
             return;
         }
@@ -257,7 +260,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let now = self.now;
-        let late = self.regime.is_late();
+        let late = self.active_policies.is_late();
         let (mut item, started) = self.take_off(id, place);
         if self.batch.is_some() {
             item = self.roll_back(id.node, item, cause.or(started), sink);
@@ -265,7 +268,7 @@ impl World {
         self.counts.preempted += u64::from(stopped == Stopped::Recalled);
         let Item { task, attempt, unspent, .. } = item;
         let remaining = item.left.get();
-        let why = Why { rule, among: self.why.len() as u32 };
+        let why = DecisionReason { rule, among: self.why.len() as u32 };
         let cause = cause.or(started);
         let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining, by, why };
         let cause = self.emit(sink, Site::Worker(id.node), cause, kind);
@@ -276,7 +279,7 @@ impl World {
             self.send_back(id, &item, stopped, cause, sink);
         } else {
             item.queued = now;
-            let entrance = if rule == Rule::Slice { Entrance::Expired } else { Entrance::Preempted };
+            let entrance = if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
             self.enqueue_local(id, item, entrance);
         }
         self.must_schedule(id.node);
@@ -311,7 +314,7 @@ impl World {
         self.workers[id].blocked.retain(|blocked| blocked.item.task != task);
         if let Some(index) = self.workers[id].running.iter().position(|running| running.item.task == task) {
             let (Item { attempt, left, .. }, _) = self.take_off(id, index);
-            let why = Why { rule: Rule::Order, among: 0 };
+            let why = DecisionReason { rule: Rule::Order, among: 0 };
             let kind = EventKind::TaskPreempted { task, node: id.node, attempt, remaining: left.get(), by: None, why };
             self.emit(sink, Site::Worker(id.node), cause, kind);
             self.must_schedule(id.node);

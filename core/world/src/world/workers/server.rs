@@ -11,7 +11,7 @@ use std::ops::{Index, IndexMut};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, Seq, Speed, TaskId};
 use switchyard_base::pending::TimerId;
-use switchyard_policies::queue::{Cluster, Held, Item, Left, Machine, QueueDiscipline};
+use switchyard_policies::queue::{Cluster, Held, Item, Machine, QueueDiscipline, RemainingWork};
 
 /// A speed of 1, in the unit of [`Server::speed`].
 pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;
@@ -202,7 +202,7 @@ impl Server {
         let left = self.left(running, now);
         let did = running.item.left.get().saturating_sub(left);
         let Item { remaining, done, .. } = running.item;
-        let left = Left::of_class(left, running.item.left.class());
+        let left = RemainingWork::of_class(left, running.item.left.class());
         Item { remaining: remaining.saturating_sub(did), done: done + did, left, ..running.item }
     }
 
@@ -236,7 +236,7 @@ impl Server {
 
     /// Whether a task can run here now.
     #[inline]
-    pub fn has_room(&self, demand: &Resources) -> bool {
+    pub fn has_capacity(&self, demand: &Resources) -> bool {
         self.free.fits(&self.need(demand))
     }
 

@@ -21,9 +21,9 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Seq, Speed, TaskId};
 use switchyard_base::pending::Rank;
-use switchyard_policies::queue::{Entrance, Item, QueueDiscipline};
+use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_scenario::{HOSTNAME, NodeSpec, REGION, Taint};
-use switchyard_trace::trace::{AnySink, EventKind, Rule, Site, Why};
+use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
 
 #[derive(Clone)]
 pub(in crate::world) struct Worker {
@@ -217,7 +217,7 @@ impl World {
             worker.inbox.push(*envelope);
             return;
         }
-        if self.plane.is_some() && !self.heed(node, envelope, sink) {
+        if self.plane.is_some() && !self.accept_from_leader(node, envelope, sink) {
             return;
         }
         match &envelope.body {
@@ -233,11 +233,15 @@ impl World {
 
     #[inline]
     fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let late = self.regime.is_late();
+        let late = self.active_policies.is_late();
         let worker = &self.workers[node.index()];
         let mut id = ServerId::own(node);
-        if late && worker.own.queue.is_empty() && worker.own.has_room(&item.demand) && !self.is_misfit(worker, item) {
-            self.start(id, item, Why { rule: Rule::Order, among: 1 }, cause, sink);
+        if late
+            && worker.own.queue.is_empty()
+            && worker.own.has_capacity(&item.demand)
+            && !self.lacks_capacity(worker, item)
+        {
+            self.start(id, item, DecisionReason { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
         if self.resilience.is_some() && self.is_request(item.task) {
@@ -247,7 +251,7 @@ impl World {
             };
             id = replica;
         }
-        self.enqueue_local(id, Item { queued: self.now, ..*item }, Entrance::Arrived);
+        self.enqueue_local(id, Item { queued: self.now, ..*item }, EnqueueReason::Arrived);
         self.expect_boost(id);
         if sink.on {
             let length = self.workers[id].queue.len() as u32;
@@ -315,7 +319,7 @@ impl World {
         }
         self.count_heartbeat(node);
         self.send(Site::Worker(node), self.control_of(node), Body::Heartbeat { sent: self.now }, None, sink);
-        if let Some(heartbeat) = self.regime.heartbeat {
+        if let Some(heartbeat) = self.active_policies.heartbeat {
             self.beat(node, heartbeat);
         }
     }

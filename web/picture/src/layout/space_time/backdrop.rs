@@ -41,7 +41,7 @@ impl Classes {
 
 /// The stretches of all lanes, a window's length before and after what is shown, too: time goes on before they are read
 /// again.
-pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Stretch> {
+pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
     let session = frame.session();
     let (from, to) = (Time(window.from.0.saturating_sub(window.span.0)), window.to() + window.span);
     let mut stretches = Vec::new();
@@ -49,18 +49,18 @@ pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Stretch> {
         match *owner {
             Owner::Control(id) => {
                 let own = frame.timeline.term_history().of(id).map(|(span, end)| {
-                    let what = span.role.map_or(What::Down, |role| What::Role(span.term, role));
-                    Stretch { row, from: span.from, to: end.unwrap_or(Time::NEVER), what }
+                    let what = span.role.map_or(LaneState::Down, |role| LaneState::Role(span.term, role));
+                    Interval { row, from: span.from, to: end.unwrap_or(Time::NEVER), what }
                 });
                 stretches.extend(own.filter(|own| own.from <= to && own.to >= from));
             }
             Owner::Worker(id) => {
                 let downs = frame.timeline.downs(id).into_iter();
-                stretches.extend(downs.map(|(from, to)| Stretch {
+                stretches.extend(downs.map(|(from, to)| Interval {
                     row,
                     from,
                     to: to.unwrap_or(Time::NEVER),
-                    what: What::Down,
+                    what: LaneState::Down,
                 }));
             }
             Owner::Clients | Owner::Gateway => {}
@@ -70,8 +70,8 @@ pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Stretch> {
     let begun = spans.partition_point(|span| span.start <= to);
     for span in spans[..begun].iter().rev().filter(|span| span.end.is_none_or(|end| end >= from)).take(BARS) {
         if let Some(row) = rows.of_site(Site::Worker(span.node)) {
-            let what = What::Run(span.class, span.task);
-            stretches.push(Stretch { row, from: span.start, to: span.end.unwrap_or(Time::NEVER), what });
+            let what = LaneState::Run(span.class, span.task);
+            stretches.push(Interval { row, from: span.start, to: span.end.unwrap_or(Time::NEVER), what });
         }
     }
     stretches
@@ -79,16 +79,16 @@ pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Stretch> {
 
 /// A stretch of a lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Stretch {
+pub struct Interval {
     pub row: usize,
     pub from: Time,
     pub to: Time,
-    pub what: What,
+    pub what: LaneState,
 }
 
 /// What a lane's owner was during a stretch.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum What {
+pub enum LaneState {
     /// A control node in a term.
     Role(u64, Role),
     /// Down.
@@ -98,10 +98,10 @@ pub enum What {
 }
 
 /// The term of a message's sender. What control nodes say to each other has its colour.
-pub fn term_of(stretches: &[Stretch], line: &Line) -> Option<u64> {
+pub fn term_of(stretches: &[Interval], line: &Line) -> Option<u64> {
     let (row, sent) = (line.rows.0, line.times.0);
     stretches.iter().find_map(|stretch| match stretch.what {
-        What::Role(term, _) if stretch.row == row && stretch.from <= sent && sent <= stretch.to => Some(term),
+        LaneState::Role(term, _) if stretch.row == row && stretch.from <= sent && sent <= stretch.to => Some(term),
         _ => None,
     })
 }

@@ -1,6 +1,6 @@
 //! The row at the top: the steps of the control loop, or else the figures of the pools or of the services.
 
-use super::model::{Model, Scaler, ink, seconds_of};
+use super::model::{Model, Scaler, colour, seconds_of};
 use crate::numbers::{decimal, short};
 use crate::subject::canvas::item;
 use crate::subject::parts::{GAP, arrow, card, heading, inside, label, small, width};
@@ -9,7 +9,7 @@ use switchyard::scenario::ScaleMetric;
 use switchyard::script::Role;
 use switchyard::trace::{ScaleBasis, ScaleLimit};
 use switchyard::view::{ElasticView, ScalingTurn, ServiceView};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The height of the arrow that closes the loop.
 pub const RETURN: f64 = 26.0;
@@ -21,23 +21,23 @@ struct Card {
     value: String,
     unit: String,
     note: String,
-    ink: Ink,
+    colour: Colour,
 }
 
 impl Card {
-    fn new(title: &str, value: impl ToString, ink: Ink) -> Self {
-        Self { title: title.to_owned(), value: value.to_string(), unit: String::new(), note: String::new(), ink }
+    fn new(title: &str, value: impl ToString, colour: Colour) -> Self {
+        Self { title: title.to_owned(), value: value.to_string(), unit: String::new(), note: String::new(), colour }
     }
 
-    fn draw(&self, pen: &mut Pen, area: Area) {
+    fn draw(&self, pen: &mut SvgBuilder, area: Area) {
         card(pen, area);
         let (inner, is_small) = (area.inset(if area.width < 150.0 { 8.0 } else { GAP }, 0.0), area.height < 90.0);
         label(pen, (inner.x, inner.y + if is_small { 18.0 } else { 22.0 }), heading(), inner.width, &self.title);
         let (size, y) = if is_small { (19.0, inner.y + 42.0) } else { (28.0, inner.y + 56.0) };
-        let kind = Type::new(size, self.ink).bold();
+        let kind = TextStyle::new(size, self.colour).bold();
         label(pen, (inner.x, y), kind, inner.width, &self.value);
         let used = width(kind, &self.value) + 7.0;
-        label(pen, (inner.x + used, y), Type::new(13.0, Ink::Text), inner.width - used, &self.unit);
+        label(pen, (inner.x + used, y), TextStyle::new(13.0, Colour::Text), inner.width - used, &self.unit);
         let y = inner.bottom() - if is_small { 9.0 } else { 16.0 };
         if width(small(), &self.note) <= inner.width || !is_small {
             label(pen, (inner.x, y), small(), inner.width, &self.note);
@@ -45,7 +45,7 @@ impl Card {
     }
 }
 
-pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let mut cards = match (model.scaler, model.elastic, &model.frame.view.services[..]) {
         (Some(scaler), ..) if area.height < 100.0 => return draw_formula(pen, model, scaler, area, None),
         (Some(scaler), ..) => return draw_loop(pen, model, scaler, area),
@@ -66,64 +66,71 @@ fn of_pools(model: &Model, elastic: &ElasticView) -> Vec<Card> {
     let gone = lang.fill(Text::AutoscaleGone, &[&pools.replaced.to_string(), &pools.reclaimed.to_string()]);
     let next = orders.iter().map(|(_, due)| *due).min().map(|due| lang.fill(Text::AutoscaleNext, &[&model.until(due)]));
     let unit = lang.fill(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
-    let pending = if tally.pending > 0 { Ink::Bad } else { Ink::Text };
+    let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
     vec![
-        Card::new(lang.say(Text::AutoscalePriceTitle), model.price(), Ink::Class1),
-        Card { note: gone, ..Card::new(lang.say(Text::ChartNodes), model.nodes().count(), Ink::Class0) },
-        Card { unit, ..Card::new(lang.say(Text::AutoscalePendingTitle), tally.pending, pending) },
+        Card::new(lang.translate(Text::AutoscalePriceTitle), model.price(), Colour::Class1),
+        Card { note: gone, ..Card::new(lang.translate(Text::ChartNodes), model.nodes().count(), Colour::Class0) },
+        Card { unit, ..Card::new(lang.translate(Text::AutoscalePendingTitle), tally.pending, pending) },
         Card {
             note: next.unwrap_or_default(),
-            ..Card::new(lang.say(Text::AutoscaleOrderedTitle), orders.len(), Ink::Text)
+            ..Card::new(lang.translate(Text::AutoscaleOrderedTitle), orders.len(), Colour::Text)
         },
     ]
 }
 
 fn of_update(model: &Model, service: &ServiceView) -> Vec<Card> {
-    let (lang, ink, [most, least]) = (model.lang, ink(service.id, service.version), model.bounds(service));
+    let (lang, colour, [most, least]) = (model.lang, colour(service.id, service.version), model.bounds(service));
     let of = || lang.fill(Text::AutoscaleOf, &[&service.desired.to_string()]);
     let restarts = lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]);
     let [least, most] = [lang.fill(Text::AutoscaleAtLeast, &[&least]), lang.fill(Text::AutoscaleAtMost, &[&most])];
     vec![
-        Card { note: restarts, ..Card::new(lang.say(Text::AutoscaleImage), &service.image, ink) },
-        Card { unit: of(), note: least, ..Card::new(lang.say(Text::AutoscaleReady), service.ready, Ink::Text) },
-        Card { unit: of(), ..Card::new(lang.say(Text::AutoscaleUpdated), service.updated, ink) },
-        Card { note: most, ..Card::new(lang.say(Text::ChartContainers), service.containers, Ink::Text) },
+        Card { note: restarts, ..Card::new(lang.translate(Text::AutoscaleImage), &service.image, colour) },
+        Card {
+            unit: of(),
+            note: least,
+            ..Card::new(lang.translate(Text::AutoscaleReady), service.ready, Colour::Text)
+        },
+        Card { unit: of(), ..Card::new(lang.translate(Text::AutoscaleUpdated), service.updated, colour) },
+        Card { note: most, ..Card::new(lang.translate(Text::ChartContainers), service.containers, Colour::Text) },
     ]
 }
 
 fn of_service(lang: Lang, service: &ServiceView) -> Card {
-    let ink = if service.ready < service.desired { Ink::Bad } else { ink(service.id, service.version) };
+    let colour = if service.ready < service.desired { Colour::Bad } else { colour(service.id, service.version) };
     Card {
         unit: lang.fill(Text::AutoscaleOfReady, &[&service.desired.to_string()]),
         note: lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]),
-        ..Card::new(&service.name, service.ready, ink)
+        ..Card::new(&service.name, service.ready, colour)
     }
 }
 
 /// Load, measure, decide, act. Where the row is short, the formula stands for the measurement too.
-fn draw_loop(pen: &mut Pen, model: &Model, scaler: Scaler, area: Area) {
+fn draw_loop(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let (lang, (row, below)) = (model.lang, area.split_top(area.height - RETURN, 0.0));
     let weights: &[f64] = if area.width >= 1_100.0 { &[1.0, 1.1, 1.65, 1.15] } else { &[1.0, 1.75, 1.0] };
     let unit = (row.width - ARROW * (weights.len() - 1) as f64) / weights.iter().sum::<f64>();
     let (mut cells, mut x) = (Vec::new(), row.x);
     for weight in weights {
         if x > row.x {
-            arrow(pen, (x - ARROW + 3.0, row.middle().1), (x - 3.0, row.middle().1), Ink::Accent);
+            arrow(pen, (x - ARROW + 3.0, row.middle().1), (x - 3.0, row.middle().1), Colour::Accent);
         }
         cells.push(Area { x, width: weight * unit, ..row });
         x += weight * unit + ARROW;
     }
-    let (last, title) = (cells.len() - 1, |step: usize, text| format!("{}. {}", step + 1, lang.say(text)));
+    let (last, title) = (cells.len() - 1, |step: usize, text| format!("{}. {}", step + 1, lang.translate(text)));
     let (tally, load) = (model.frame.view.tally, model.world.scaling_loads(0).last());
-    let load =
-        Card::new(&title(0, Text::AutoscaleLoad), load.map_or(UNKNOWN.to_owned(), |it| decimal(it.1, 1)), Ink::Class1);
+    let load = Card::new(
+        &title(0, Text::AutoscaleLoad),
+        load.map_or(UNKNOWN.to_owned(), |it| decimal(it.1, 1)),
+        Colour::Class1,
+    );
     let note = lang.fill(Text::AutoscaleRequests, &[&tally.running.to_string(), &tally.waiting.to_string()]);
-    Card { unit: lang.say(Text::AutoscaleLoadUnit).to_owned(), note, ..load }.draw(pen, cells[0]);
+    Card { unit: lang.translate(Text::AutoscaleLoadUnit).to_owned(), note, ..load }.draw(pen, cells[0]);
     if last == 3 {
         draw_measure(pen, lang, scaler, cells[1], &title(1, Text::AutoscaleMeasure));
     }
     draw_formula(pen, model, scaler, cells[last - 1], Some(&title(last - 1, Text::AutoscaleDecide)));
-    let act = Card::new(&title(last, Text::AutoscaleAct), scaler.service.desired, Ink::Text);
+    let act = Card::new(&title(last, Text::AutoscaleAct), scaler.service.desired, Colour::Text);
     let note =
         scaler.turn.map(|turn| reason(lang, scaler, turn).unwrap_or_else(|| change(lang, turn))).unwrap_or_default();
     let unit = lang.fill(Text::AutoscaleWanted, &[&scaler.service.ready.to_string()]);
@@ -143,8 +150,8 @@ fn change(lang: Lang, turn: ScalingTurn) -> String {
 pub fn reason(lang: Lang, scaler: Scaler, turn: ScalingTurn) -> Option<String> {
     let ((asked, basis), spec) = (turn.recommended(), scaler.spec);
     Some(match (turn.limit(), basis) {
-        (Some(ScaleLimit::Window), _) => lang.say(Text::AutoscaleByWindow).to_owned(),
-        (Some(ScaleLimit::Policy), _) => lang.say(Text::AutoscaleByPolicy).to_owned(),
+        (Some(ScaleLimit::Window), _) => lang.translate(Text::AutoscaleByWindow).to_owned(),
+        (Some(ScaleLimit::Policy), _) => lang.translate(Text::AutoscaleByPolicy).to_owned(),
         (Some(ScaleLimit::Bounds), _) => {
             lang.fill(Text::AutoscaleByBounds, &[&spec.min.to_string(), &spec.max.to_string()])
         }
@@ -155,14 +162,14 @@ pub fn reason(lang: Lang, scaler: Scaler, turn: ScalingTurn) -> Option<String> {
 }
 
 /// The arrow from the last step back, with a dot that arrives when the next measurement is due.
-fn draw_return(pen: &mut Pen, model: &Model, scaler: Scaler, [from, to]: [f64; 2], area: Area) {
+fn draw_return(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, [from, to]: [f64; 2], area: Area) {
     let (y, every) = (area.bottom() - 5.0, scaler.spec.every);
-    pen.polyline(&[(from, area.y + 2.0), (from, y), (to, y), (to, area.y + 4.0)], Look::line(Ink::Accent, 1.5));
-    pen.head((to, y), (to, area.y + 2.0), Ink::Accent);
+    pen.polyline(&[(from, area.y + 2.0), (from, y), (to, y), (to, area.y + 4.0)], Style::line(Colour::Accent, 1.5));
+    pen.head((to, y), (to, area.y + 2.0), Colour::Accent);
     let part = (model.frame.view.now.0 % every.0.max(1)) as f64 / every.0.max(1) as f64;
-    pen.circle(from + (to - from) * part, y, 4.0, Look::fill(Ink::Accent));
+    pen.circle(from + (to - from) * part, y, 4.0, Style::fill(Colour::Accent));
     let text = model.lang.fill(Text::AutoscaleLoop, &[&seconds_of(every)]);
-    label(pen, ((from + to) / 2.0, y - 7.0), Type::new(12.0, Ink::Accent).middle(), from - to - 16.0, &text);
+    label(pen, ((from + to) / 2.0, y - 7.0), TextStyle::new(12.0, Colour::Accent).middle(), from - to - 16.0, &text);
 }
 
 pub fn metric_name(scaler: Scaler) -> Text {
@@ -175,29 +182,31 @@ pub fn metric_name(scaler: Scaler) -> Text {
 }
 
 /// The metric as it is shown, and its colour.
-fn measured(lang: Lang, scaler: Scaler) -> (String, Ink) {
+fn measured(lang: Lang, scaler: Scaler) -> (String, Colour) {
     match scaler.turn.map(|turn| turn.measured()) {
         Some((1.., value)) => {
-            (scaler.amount(lang, value), if value > scaler.spec.target { Ink::Bad } else { Ink::Text })
+            (scaler.amount(lang, value), if value > scaler.spec.target { Colour::Bad } else { Colour::Text })
         }
-        _ => (UNKNOWN.to_owned(), Ink::Soft),
+        _ => (UNKNOWN.to_owned(), Colour::Soft),
     }
 }
 
-fn draw_measure(pen: &mut Pen, lang: Lang, scaler: Scaler, area: Area, title: &str) {
-    let ((value, ink), target) = (measured(lang, scaler), scaler.spec.target);
-    Card { unit: lang.say(metric_name(scaler)).to_owned(), ..Card::new(title, value, ink) }.draw(pen, area);
+fn draw_measure(pen: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, title: &str) {
+    let ((value, colour), target) = (measured(lang, scaler), scaler.spec.target);
+    Card { unit: lang.translate(metric_name(scaler)).to_owned(), ..Card::new(title, value, colour) }.draw(pen, area);
     let top = if scaler.spec.metric == ScaleMetric::Cpu { (1.1 * target).max(100.0) } else { 3.0 * target };
     let gauge = Area::new(area.x + GAP, area.y + 66.0, area.width - 2.0 * GAP, 10.0);
     let (value, up_to) =
         (scaler.turn.map_or(0.0, |turn| turn.measured().1), |it: f64| gauge.width * (it / top).min(1.0));
-    pen.rect(gauge, 3.0, Look::fill(Ink::Line));
-    pen.rect(Area { width: up_to(value), ..gauge }, 3.0, Look::fill(Ink::Bad));
-    pen.rect(Area { width: up_to(value.min(target)), ..gauge }, 3.0, Look::fill(Ink::Class1));
+    pen.rect(gauge, 3.0, Style::fill(Colour::Line));
+    pen.rect(Area { width: up_to(value), ..gauge }, 3.0, Style::fill(Colour::Bad));
+    pen.rect(Area { width: up_to(value.min(target)), ..gauge }, 3.0, Style::fill(Colour::Class1));
     let x = gauge.x + up_to(target);
-    pen.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Look::line(Ink::Accent, 2.5));
-    let (kind, text) =
-        (Type::new(12.0, Ink::Accent).bold(), lang.fill(Text::AutoscaleTargetAt, &[&scaler.amount(lang, target)]));
+    pen.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Style::line(Colour::Accent, 2.5));
+    let (kind, text) = (
+        TextStyle::new(12.0, Colour::Accent).bold(),
+        lang.fill(Text::AutoscaleTargetAt, &[&scaler.amount(lang, target)]),
+    );
     let half = width(kind, &text) / 2.0;
     label(pen, (x.min(gauge.right() - half).max(gauge.x + half), area.y + 93.0), kind.middle(), gauge.width, &text);
 }
@@ -218,8 +227,8 @@ fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
 }
 
 /// Without a title it stands alone, and says what the last step would.
-fn draw_formula(pen: &mut Pen, model: &Model, scaler: Scaler, area: Area, title: Option<&str>) {
-    pen.rect(area.inset(0.5, 0.5), 10.0, Look::fill(Ink::AccentWash).edge(Ink::Accent, 1.0));
+fn draw_formula(pen: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area, title: Option<&str>) {
+    pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.0));
     let (lang, inner, service) = (model.lang, area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0), scaler.service);
     let alone = lang.fill(Text::AutoscaleWantedReady, &[&service.desired.to_string(), &service.ready.to_string()]);
     let why = scaler.turn.and_then(|turn| reason(lang, scaler, turn)).filter(|_| title.is_none()).unwrap_or_default();
@@ -231,29 +240,34 @@ fn draw_formula(pen: &mut Pen, model: &Model, scaler: Scaler, area: Area, title:
         let recommended = scaler.turn.map(|turn| turn.recommended()).filter(|(_, basis)| *basis == ScaleBasis::Metric);
         let said = format!("replicas(metrics) → {}", recommended.map_or(UNKNOWN.to_owned(), |it| it.0.to_string()));
         let (kind, at) =
-            (Type::new(18.0, Ink::Text).bold().middle(), (inner.middle().0, inner.y + 0.65 * inner.height));
+            (TextStyle::new(18.0, Colour::Text).bold().middle(), (inner.middle().0, inner.y + 0.65 * inner.height));
         item(pen, "formula", (0.0, 0.0), |pen| {
             label(pen, at, kind, inner.width, &said);
         });
         return;
     }
-    let ((value, ink), (result, made)) = (measured(lang, scaler), outcome(lang, scaler));
+    let ((value, colour), (result, made)) = (measured(lang, scaler), outcome(lang, scaler));
     let count = scaler.turn.map_or(UNKNOWN.to_owned(), |turn| turn.measured().0.to_string());
     let terms = [
-        (count, lang.say(Text::AutoscaleCounted), Ink::Text, "×"),
-        (value, lang.say(metric_name(scaler)), ink, "÷"),
-        (scaler.amount(lang, scaler.spec.target), lang.say(Text::AutoscaleTarget), Ink::Accent, "="),
-        (result, made.as_str(), Ink::Text, ""),
+        (count, lang.translate(Text::AutoscaleCounted), Colour::Text, "×"),
+        (value, lang.translate(metric_name(scaler)), colour, "÷"),
+        (scaler.amount(lang, scaler.spec.target), lang.translate(Text::AutoscaleTarget), Colour::Accent, "="),
+        (result, made.as_str(), Colour::Text, ""),
     ];
     let (size, mut x) = ((inner.width / 15.0).min(0.29 * inner.height), inner.x);
     item(pen, "formula", (0.0, 0.0), |pen| {
-        for ((value, name, ink, sign), share) in terms.into_iter().zip([0.18, 0.27, 0.22, 0.33]) {
+        for ((value, name, colour, sign), share) in terms.into_iter().zip([0.18, 0.27, 0.22, 0.33]) {
             let cell = Area::new(x, inner.y + 0.31 * inner.height, share * inner.width, 0.34 * inner.height);
-            let kind = Type::new(size, ink).bold();
+            let kind = TextStyle::new(size, colour).bold();
             let size = (size * (cell.width - 18.0) / width(kind, &value)).clamp(11.0, size);
-            inside(pen, cell.inset(6.0, 0.0), Type { size, ..kind }, &[&value]);
-            inside(pen, Area::around((cell.right(), cell.middle().1), 20.0, 20.0), Type::new(15.0, Ink::Soft), &[sign]);
-            let kind = Type::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Ink::Soft).middle();
+            inside(pen, cell.inset(6.0, 0.0), TextStyle { size, ..kind }, &[&value]);
+            inside(
+                pen,
+                Area::around((cell.right(), cell.middle().1), 20.0, 20.0),
+                TextStyle::new(15.0, Colour::Soft),
+                &[sign],
+            );
+            let kind = TextStyle::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Colour::Soft).middle();
             label(pen, (cell.middle().0, inner.y + 0.86 * inner.height), kind, cell.width + 1.0, name);
             x = cell.right();
         }

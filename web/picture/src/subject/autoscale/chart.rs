@@ -7,7 +7,7 @@ use crate::subject::plot::{Line, Plot, Scale};
 use crate::text::Text;
 use switchyard::clock::Time;
 use switchyard::view::ElasticView;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 type Points = Vec<(Time, f64)>;
 
@@ -17,9 +17,10 @@ const READY: usize = 1;
 const NODES: usize = 2;
 const BILL: usize = 3;
 
-pub fn draw(pen: &mut Pen, model: &Model, elastic: &ElasticView, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
     let (lang, bill) = (model.lang, model.money(elastic.bill.total));
-    let name = lang.say(if model.scaler.is_some() { Text::ChartContainers } else { Text::AutoscaleNodesAndPrice });
+    let name =
+        lang.translate(if model.scaler.is_some() { Text::ChartContainers } else { Text::AutoscaleNodesAndPrice });
     let (area, title) = if area.width >= 700.0 {
         let (left, right) = area.split_left(area.width - 232.0, GAP);
         draw_bill(pen, model, elastic, right);
@@ -31,7 +32,7 @@ pub fn draw(pen: &mut Pen, model: &Model, elastic: &ElasticView, area: Area) {
     let named = if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
     let lines: Vec<_> = (named.iter())
         .map(|(name, points, look)| Line {
-            name: lang.say(*name),
+            name: lang.translate(*name),
             points,
             look: *look,
             is_stepped: *name != Text::AutoscaleLoadLine,
@@ -47,7 +48,7 @@ pub fn draw(pen: &mut Pen, model: &Model, elastic: &ElasticView, area: Area) {
         shade(pen, scale, &named[1].1);
     }
     let x = scale.x(model.frame.view.now);
-    pen.line([x, scale.area.y, x, scale.area.bottom()], Look::line(Ink::Strong, 1.0));
+    pen.line([x, scale.area.y, x, scale.area.bottom()], Style::line(Colour::Strong, 1.0));
 }
 
 /// A line of the trend, with its value now.
@@ -58,35 +59,35 @@ fn sampled(model: &Model, elastic: &ElasticView, line: usize, now: f64) -> Point
 }
 
 /// The trend adds up all autoscaled services, so the load of one stands beside it only when it is the only one.
-fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Look)> {
+fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let scaled =
         || model.frame.view.services.iter().filter(|it| elastic.autoscalers.iter().any(|own| own.name == it.name));
     let wanted = sampled(model, elastic, WANTED, scaled().map(|service| f64::from(service.desired)).sum());
     let ready = sampled(model, elastic, READY, scaled().map(|service| f64::from(service.ready)).sum());
     let mut lines = vec![
-        (Text::ChartWanted, wanted, Look::line(Ink::Text, 1.5).dash("5 3")),
-        (Text::ChartReady, ready, Look::line(Ink::Class0, 2.5)),
+        (Text::ChartWanted, wanted, Style::line(Colour::Text, 1.5).dash("5 3")),
+        (Text::ChartReady, ready, Style::line(Colour::Class0, 2.5)),
     ];
     if elastic.autoscalers.len() == 1 {
-        lines.push((Text::AutoscaleLoadLine, model.world.scaling_loads(0).to_vec(), Look::line(Ink::Class1, 2.5)));
+        lines.push((Text::AutoscaleLoadLine, model.world.scaling_loads(0).to_vec(), Style::line(Colour::Class1, 2.5)));
     }
     lines
 }
 
 /// The price is the slope of the bill.
-fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Look)> {
+fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let (bill, hours) = (sampled(model, elastic, BILL, 0.0), elastic.trend.width.as_secs_f64() / 3_600.0);
     let slopes = bill[..bill.len() - 1].windows(2).map(|pair| (pair[0].0, (pair[1].1 - pair[0].1) / hours));
     let price = slopes.chain([(model.frame.view.now, model.nodes().map(|node| node.price).sum())]).collect();
     let nodes = sampled(model, elastic, NODES, model.nodes().count() as f64);
     vec![
-        (Text::AutoscaleNodesLine, nodes, Look::line(Ink::Class0, 1.5).dash("5 3")),
-        (Text::AutoscalePriceLine, price, Look::line(Ink::Class1, 2.5)),
+        (Text::AutoscaleNodesLine, nodes, Style::line(Colour::Class0, 1.5).dash("5 3")),
+        (Text::AutoscalePriceLine, price, Style::line(Colour::Class1, 2.5)),
     ]
 }
 
 /// The area below a line of steps.
-fn shade(pen: &mut Pen, scale: Scale, points: &[(Time, f64)]) {
+fn shade(pen: &mut SvgBuilder, scale: Scale, points: &[(Time, f64)]) {
     let (mut outline, mut y) = (Vec::new(), scale.y(0.0));
     for (at, value) in points {
         outline.push((scale.x(*at), y));
@@ -94,14 +95,14 @@ fn shade(pen: &mut Pen, scale: Scale, points: &[(Time, f64)]) {
         outline.push((scale.x(*at), y));
     }
     outline.extend(points.last().map(|(at, _)| (scale.x(*at), scale.y(0.0))));
-    pen.polyline(&outline, Look::fill(Ink::Class0).thin(0.1));
+    pen.polyline(&outline, Style::fill(Colour::Class0).thin(0.1));
 }
 
-fn draw_bill(pen: &mut Pen, model: &Model, elastic: &ElasticView, area: Area) {
+fn draw_bill(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
     let (lang, (upper, lower)) = (model.lang, card(pen, area).split_top(76.0, 28.0));
     let note = lang.fill(Text::AutoscaleBillNote, &[&short(elastic.bill.node_hours, 2), &model.price()]);
-    figure(pen, upper, Ink::Text, [lang.say(Text::AutoscaleBill), &model.money(elastic.bill.total), &note]);
+    figure(pen, upper, Colour::Text, [lang.translate(Text::AutoscaleBill), &model.money(elastic.bill.total), &note]);
     if let Some(p99) = model.frame.view.metrics.p99().filter(|_| lower.height >= 54.0) {
-        figure(pen, lower, Ink::Text, [lang.say(Text::ScalingP99), &seconds(p99), ""]);
+        figure(pen, lower, Colour::Text, [lang.translate(Text::ScalingP99), &seconds(p99), ""]);
     }
 }

@@ -1,6 +1,6 @@
 //! The lives of containers over time, from the trace: versions that take over from each other, and back-offs that double.
 
-use super::model::{Model, ink, seconds_of};
+use super::model::{Model, colour, seconds_of};
 use crate::subject::parts::{GAP, card, heading, inside, label, small, width};
 use crate::subject::plot::Scale;
 use crate::text::Text;
@@ -8,7 +8,7 @@ use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ContainerId, Seq, ServiceId};
 use switchyard::trace::{Event, EventKind, Exit};
 use switchyard::view::ContainerStatus;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The most events that are looked at, and the most lanes and stretches that are drawn.
 const REACH: u64 = 50_000;
@@ -22,9 +22,9 @@ pub enum Phase {
     BackingOff(Duration),
 }
 
-pub struct Stretch {
+pub struct Interval {
     lane: usize,
-    ink: Ink,
+    colour: Colour,
     pub phase: Phase,
     start: Time,
     pub end: Option<Time>,
@@ -43,7 +43,7 @@ struct Lane {
 #[derive(Default)]
 pub struct Lives {
     lanes: Vec<Lane>,
-    pub stretches: Vec<Stretch>,
+    pub stretches: Vec<Interval>,
     from: Time,
 }
 
@@ -113,10 +113,10 @@ impl Lives {
         if let Some(open) = std::mem::replace(&mut lane.open, phase.map(|_| self.stretches.len())) {
             self.stretches[open].end = Some(at);
         }
-        let ink = ink(lane.service, lane.version);
-        self.stretches.extend(phase.map(|phase| Stretch {
+        let colour = colour(lane.service, lane.version);
+        self.stretches.extend(phase.map(|phase| Interval {
             lane: place,
-            ink,
+            colour,
             phase,
             start: at,
             end: None,
@@ -125,9 +125,9 @@ impl Lives {
     }
 }
 
-pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (lang, lives, inner) = (model.lang, Lives::of(model), card(pen, area).inset(-4.0, -5.0));
-    let (title, key) = (lang.say(Text::AutoscaleLives), lang.say(Text::AutoscaleLivesKey));
+    let (title, key) = (lang.translate(Text::AutoscaleLives), lang.translate(Text::AutoscaleLivesKey));
     label(pen, (inner.x, inner.y + 12.0), heading(), inner.width, title);
     if width(heading(), title) + width(small(), key) + GAP <= inner.width {
         pen.text(inner.right(), inner.y + 12.0, small().end(), key);
@@ -136,7 +136,7 @@ pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
     let left = if model.frame.view.services.len() > 1 && each >= 12.0 { 56.0 } else { 0.0 };
     let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
     let scale = Scale { area: plot, span: (lives.from, model.horizon()), top: 1.0 };
-    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Look::line(Ink::Strong, 1.0));
+    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
     scale.time_axis(pen);
     for (place, lane) in lives.lanes.iter().enumerate().filter(|_| left > 0.0) {
         let y = plot.y + each * (place as f64 + 0.5) + 4.0;
@@ -148,23 +148,23 @@ pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
         let bar = Area::new(from, plot.y + each * stretch.lane as f64, to - from, each).inset(0.0, each / 9.0);
         draw_stretch(pen, stretch, bar);
     }
-    pen.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Look::line(Ink::Text, 1.0));
+    pen.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Style::line(Colour::Text, 1.0));
 }
 
-fn draw_stretch(pen: &mut Pen, stretch: &Stretch, bar: Area) {
+fn draw_stretch(pen: &mut SvgBuilder, stretch: &Interval, bar: Area) {
     match stretch.phase {
-        Phase::Starting => pen.rect(bar, 0.0, Look::fill(stretch.ink).thin(0.3)),
-        Phase::Running => pen.rect(bar, 0.0, Look::fill(stretch.ink)),
+        Phase::Starting => pen.rect(bar, 0.0, Style::fill(stretch.colour).thin(0.3)),
+        Phase::Running => pen.rect(bar, 0.0, Style::fill(stretch.colour)),
         Phase::BackingOff(delay) => {
-            pen.hatch(bar, 7.0, Look::line(Ink::Bad, 1.0).pale(0.45));
-            let (kind, text) = (Type::new(12.0, Ink::Text).bold(), seconds_of(delay));
+            pen.hatch(bar, 7.0, Style::line(Colour::Bad, 1.0).pale(0.45));
+            let (kind, text) = (TextStyle::new(12.0, Colour::Text).bold(), seconds_of(delay));
             if width(kind, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
-                pen.rect(Area::around(bar.middle(), width(kind, &text) + 4.0, 14.0), 3.0, Look::fill(Ink::Panel));
+                pen.rect(Area::around(bar.middle(), width(kind, &text) + 4.0, 14.0), 3.0, Style::fill(Colour::Panel));
                 inside(pen, bar, kind, &[&text]);
             }
         }
     }
     if stretch.has_failed {
-        pen.line([bar.right(), bar.y - 1.0, bar.right(), bar.bottom() + 1.0], Look::line(Ink::Bad, 2.0));
+        pen.line([bar.right(), bar.y - 1.0, bar.right(), bar.bottom() + 1.0], Style::line(Colour::Bad, 2.0));
     }
 }

@@ -10,7 +10,7 @@ use switchyard::scenario::{Horizontal, ScaleMetric, Scenario};
 use switchyard::session::Session;
 use switchyard::view::{ContainerStatus, ContainerView, ElasticView, Health, ScalingTurn, ServiceView, WorkerView};
 use switchyard::world::World;
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
 pub struct Model<'a> {
     pub frame: &'a Frame,
@@ -99,8 +99,8 @@ impl Scaler<'_> {
 }
 
 /// Each version of a service has its own colour.
-pub fn ink(service: ServiceId, version: u16) -> Ink {
-    Ink::class(service.0.wrapping_mul(3).wrapping_add(version))
+pub fn colour(service: ServiceId, version: u16) -> Colour {
+    Colour::class(service.0.wrapping_mul(3).wrapping_add(version))
 }
 
 /// In seconds up to ten minutes, where a doubling is easier to see than in minutes.

@@ -2,15 +2,15 @@
 //!
 //! The groups flow in lines, with the largest tiles that fit. Where none fit, all containers are one group.
 
-use super::model::{Model, ink};
-use crate::subject::canvas::{Touch, item, touchable};
+use super::model::{Model, colour};
+use crate::subject::canvas::{ClickAction, item, touchable};
 use crate::subject::parts::{inside, label, not_yet, small, width};
 use crate::text::Text;
 use crate::wording::container::status_text;
 use switchyard::ids::NodeId;
 use switchyard::trace::Retirement;
 use switchyard::view::{ContainerStatus, ContainerView, Health, WorkerView};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const GROUPS: usize = 40;
 const TILES: usize = 200;
@@ -24,7 +24,7 @@ struct Group<'a> {
     key: String,
     name: String,
     note: String,
-    look: Look,
+    look: Style,
     node: Option<NodeId>,
     containers: Vec<&'a ContainerView>,
     /// Its containers, and the room for more; at least 1.
@@ -33,14 +33,14 @@ struct Group<'a> {
     countdown: Option<(f64, String)>,
 }
 
-pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let groups = groups(model);
     let Some(cells) = flow(&groups, area).filter(|_| !groups.is_empty()) else { return draw_all(pen, model, area) };
     for (place, (group, (cell, _))) in groups.iter().zip(&cells).enumerate() {
         item(pen, &group.key, (cell.x, cell.y), |pen| {
-            let draw = |pen: &mut Pen| draw_group(pen, group, Area { x: 0.0, y: 0.0, ..*cell });
+            let draw = |pen: &mut SvgBuilder| draw_group(pen, group, Area { x: 0.0, y: 0.0, ..*cell });
             match group.node.filter(|_| place < TOUCHED) {
-                Some(node) => touchable(pen, Touch::Worker(node), &group.name, draw),
+                Some(node) => touchable(pen, ClickAction::Worker(node), &group.name, draw),
                 None => draw(pen),
             }
         });
@@ -50,7 +50,7 @@ pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
         for place in 0..group.slots {
             match group.containers.get(place) {
                 Some(container) => draw_tile(pen, model, container, tile(place)),
-                None if group.node.is_some() => pen.rect(tile(place), 5.0, Look::fill(Ink::Line).thin(0.4)),
+                None if group.node.is_some() => pen.rect(tile(place), 5.0, Style::fill(Colour::Line).thin(0.4)),
                 None => {}
             }
         }
@@ -83,8 +83,9 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
     let is_placed = |container: &ContainerView| groups.iter().any(|group| group.node == container.node);
     let pending: Vec<_> = all.iter().filter(|container| !is_placed(container)).collect();
     if !pending.is_empty() {
-        let note = if pending.iter().all(|it| it.ruled_out.is_empty()) { "" } else { lang.say(Text::AutoscaleNoRoom) };
-        let group = plain("pending".to_owned(), lang.say(Text::AutoscalePendingTitle), note, Look::default());
+        let note =
+            if pending.iter().all(|it| it.ruled_out.is_empty()) { "" } else { lang.translate(Text::AutoscaleNoRoom) };
+        let group = plain("pending".to_owned(), lang.translate(Text::AutoscalePendingTitle), note, Style::default());
         groups.push(Group { slots: pending.len(), containers: pending, ..group });
     }
     for (place, (pool, due)) in orders.into_iter().enumerate() {
@@ -93,14 +94,14 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
         let countdown = Some((done, lang.fill(Text::AutoscaleToGo, &[&model.until(due)])));
         groups.push(Group {
             countdown,
-            ..plain(format!("order-{place}"), &pool.name, lang.say(Text::AutoscaleOnOrder), not_yet())
+            ..plain(format!("order-{place}"), &pool.name, lang.translate(Text::AutoscaleOnOrder), not_yet())
         });
     }
     groups
 }
 
 /// What stands beside a node's name, and its edge.
-fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (String, Look) {
+fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (String, Style) {
     let text = match (node.health, retiring) {
         (Health::Crashed, _) => Text::Crashed,
         (Health::Paused, _) => Text::Paused,
@@ -108,10 +109,10 @@ fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (Str
         _ if node.cordoned || retiring.is_some() => Text::AutoscaleDraining,
         _ => {
             let price = model.elastic.map(|_| model.hourly(node.price));
-            return (price.unwrap_or_default(), Look::fill(Ink::Panel).edge(Ink::Strong, 1.0));
+            return (price.unwrap_or_default(), Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
         }
     };
-    (model.lang.say(text).to_owned(), Look::fill(Ink::BadWash).edge(Ink::Bad, 1.5))
+    (model.lang.translate(text).to_owned(), Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5))
 }
 
 /// The area of each group, and its rows of tiles.
@@ -143,30 +144,38 @@ fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
     })
 }
 
-fn draw_group(pen: &mut Pen, group: &Group, area: Area) {
+fn draw_group(pen: &mut SvgBuilder, group: &Group, area: Area) {
     pen.rect(area.inset(0.5, 0.5), 9.0, group.look);
-    let (head, kind) =
-        (area.inset(MARGIN + 1.0, 0.0), Type::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Ink::Text).bold());
+    let (head, kind) = (
+        area.inset(MARGIN + 1.0, 0.0),
+        TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold(),
+    );
     label(pen, (head.x, 17.0), kind, head.width, &group.name);
     if width(kind, &group.name) + width(small(), &group.note) + 4.0 <= head.width {
         pen.text(head.right(), 17.0, small().end(), &group.note);
     }
     let Some((done, left)) = &group.countdown else { return };
     let (text, bar) = body(area).split_top(body(area).height - 6.0, 0.0);
-    pen.rect(bar, 3.0, Look::fill(Ink::Line));
-    pen.rect(Area { width: bar.width * done, ..bar }, 3.0, Look::fill(Ink::Accent));
-    let large = Type::new(18.0, Ink::Text).bold();
+    pen.rect(bar, 3.0, Style::fill(Colour::Line));
+    pen.rect(Area { width: bar.width * done, ..bar }, 3.0, Style::fill(Colour::Accent));
+    let large = TextStyle::new(18.0, Colour::Text).bold();
     let is_large = width(large, left) + 4.0 <= text.width && text.height >= 30.0;
-    inside(pen, text, if is_large { large } else { Type::new(11.0, Ink::Text) }, &[left]);
+    inside(pen, text, if is_large { large } else { TextStyle::new(11.0, Colour::Text) }, &[left]);
 }
 
-fn draw_all(pen: &mut Pen, model: &Model, area: Area) {
+fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (all, lang) = (&model.frame.view.containers, model.lang);
     let mut area = area;
     if area.height >= 60.0 {
         let nodes = lang.fill(Text::AutoscaleAllNodes, &[&model.nodes().count().to_string()]);
-        pen.rect(area.inset(0.5, 0.5), 9.0, Look::fill(Ink::Panel).edge(Ink::Strong, 1.0));
-        label(pen, (area.x + MARGIN, area.y + 17.0), Type::new(13.0, Ink::Text).bold(), area.width / 2.0, &nodes);
+        pen.rect(area.inset(0.5, 0.5), 9.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
+        label(
+            pen,
+            (area.x + MARGIN, area.y + 17.0),
+            TextStyle::new(13.0, Colour::Text).bold(),
+            area.width / 2.0,
+            &nodes,
+        );
         area = body(area);
     }
     let most = TILES.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
@@ -183,34 +192,34 @@ fn draw_all(pen: &mut Pen, model: &Model, area: Area) {
 }
 
 /// The word for a container's state, a sign for where the word has no room, its look, and the colour of its text.
-fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, Look, Ink) {
-    let own = ink(container.service, container.version);
-    let (pale, bad) = (Look::fill(own).thin(0.15).edge(own, 1.5), Look::fill(Ink::BadWash).edge(Ink::Bad, 1.5));
+fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, Style, Colour) {
+    let own = colour(container.service, container.version);
+    let (pale, bad) = (Style::fill(own).thin(0.15).edge(own, 1.5), Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5));
     match container.status {
-        ContainerStatus::Pending => (Text::AutoscalePending, "?", bad.dash("4 3"), Ink::Bad),
+        ContainerStatus::Pending => (Text::AutoscalePending, "?", bad.dash("4 3"), Colour::Bad),
         ContainerStatus::Placed | ContainerStatus::Pulling | ContainerStatus::Started => {
-            (Text::AutoscaleStarting, "…", pale, Ink::Text)
+            (Text::AutoscaleStarting, "…", pale, Colour::Text)
         }
-        ContainerStatus::Ready if container.failed_checks > 0 => (Text::AutoscaleFailing, "!", bad, Ink::Bad),
+        ContainerStatus::Ready if container.failed_checks > 0 => (Text::AutoscaleFailing, "!", bad, Colour::Bad),
         ContainerStatus::Ready if model.is_warming(container) => {
-            (Text::AutoscaleWarming, "~", Look::fill(Ink::Class1), Ink::OnClass)
+            (Text::AutoscaleWarming, "~", Style::fill(Colour::Class1), Colour::OnClass)
         }
-        ContainerStatus::Ready => (Text::CsReady, "", Look::fill(own), Ink::OnClass),
-        ContainerStatus::BackingOff => (Text::AutoscaleBackingOff, "×", bad, Ink::Bad),
+        ContainerStatus::Ready => (Text::CsReady, "", Style::fill(own), Colour::OnClass),
+        ContainerStatus::BackingOff => (Text::AutoscaleBackingOff, "×", bad, Colour::Bad),
         status @ (ContainerStatus::Stopping | ContainerStatus::Completed) => {
-            (status_text(status), "–", Look::fill(Ink::Line).edge(Ink::Strong, 1.0), Ink::Text)
+            (status_text(status), "–", Style::fill(Colour::Line).edge(Colour::Strong, 1.0), Colour::Text)
         }
-        status => (status_text(status), "×", bad, Ink::Bad),
+        status => (status_text(status), "×", bad, Colour::Bad),
     }
 }
 
-fn draw_tile(pen: &mut Pen, model: &Model, container: &ContainerView, area: Area) {
-    let (word, sign, look, ink) = appearance(model, container);
-    let (word, tile) = (model.lang.say(word), Area { x: 0.0, y: 0.0, ..area });
+fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, area: Area) {
+    let (word, sign, look, colour) = appearance(model, container);
+    let (word, tile) = (model.lang.translate(word), Area { x: 0.0, y: 0.0, ..area });
     let image = if model.elastic.is_some() { "" } else { &container.image };
     let due = container.due.map(|due| model.until(due));
     let size = text_size(tile);
-    let (kind, mut lines) = (Type::new(size, ink), vec![container.name.as_str(), word]);
+    let (kind, mut lines) = (TextStyle::new(size, colour), vec![container.name.as_str(), word]);
     lines.extend([due.as_deref().unwrap_or_default(), image].into_iter().filter(|line| !line.is_empty()));
     if !image.is_empty() && tile.height < 3.0 * (size + 3.0) + 4.0 {
         lines[0] = image;
@@ -219,7 +228,7 @@ fn draw_tile(pen: &mut Pen, model: &Model, container: &ContainerView, area: Area
     let room = tile.split_top(tile.height - if busy.is_some() { 10.0 } else { 0.0 }, 0.0).0;
     lines.truncate(((room.height - 4.0) / (size + 3.0)) as usize);
     lines.retain(|line| width(kind.bold(), line) + 4.0 <= room.width);
-    let draw = |pen: &mut Pen| {
+    let draw = |pen: &mut SvgBuilder| {
         pen.rect(tile, (tile.width.min(tile.height) / 4.0).min(6.0), look);
         if lines.is_empty() {
             let tag = image.rsplit(':').next().filter(|_| sign.is_empty());
@@ -231,13 +240,13 @@ fn draw_tile(pen: &mut Pen, model: &Model, container: &ContainerView, area: Area
         }
         if let Some(busy) = busy {
             let bar = Area::new(0.15 * tile.width, tile.height - 11.0, 0.7 * tile.width, 5.0);
-            pen.rect(bar, 2.0, Look::fill(ink).thin(0.3));
-            pen.rect(Area { width: bar.width * busy.min(1.0), ..bar }, 2.0, Look::fill(ink));
+            pen.rect(bar, 2.0, Style::fill(colour).thin(0.3));
+            pen.rect(Area { width: bar.width * busy.min(1.0), ..bar }, 2.0, Style::fill(colour));
         }
     };
     let is_touched = model.frame.view.containers.iter().take(TOUCHED).any(|other| other.id == container.id);
     item(pen, &format!("container-{}", container.id.0), (area.x, area.y), |pen| match is_touched {
-        true => touchable(pen, Touch::Container(container.id), &format!("{}: {word}", container.name), draw),
+        true => touchable(pen, ClickAction::Container(container.id), &format!("{}: {word}", container.name), draw),
         false => draw(pen),
     });
 }

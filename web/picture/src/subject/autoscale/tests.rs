@@ -8,7 +8,7 @@ use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::script::{Role, Script};
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::trace::{Adjustment, EventKind, Incident};
 
 fn at(key: &str, seconds: u64) -> Frame {
@@ -28,7 +28,7 @@ fn every_scenario_can_be_read() {
           autoscale: {services: [{service: a-service-with-a-name-that-goes-on-and-on, class: c, max: 90, metric: total_backlog, target: 0.01}],
                       pools: [{name: a-pool-with-a-name-that-goes-on-and-on, node: {cpu: 2}, max: 60, startup: 20s}]}}",
     ];
-    check::assert_is_sound(Subject::Autoscale, &edges);
+    check::assert_is_sound(PictureKind::Autoscale, &edges);
 }
 
 #[test]

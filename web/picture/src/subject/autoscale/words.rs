@@ -5,7 +5,7 @@ use super::model::{Model, Scaler, seconds_of};
 use crate::frame::Frame;
 use crate::numbers::{seconds, short};
 use crate::text::{Lang, Text, unfinished_sentence};
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use crate::wording::{format_replicas, headline};
 use switchyard::trace::{Adjustment, Event, EventKind, Incident, Retirement};
 use switchyard::view::{ContainerStatus, ContainerView, ServiceView};
@@ -15,15 +15,15 @@ use switchyard_diagram::svg::Font;
 const NEWS: u64 = 20_000_000;
 const REACH: usize = 2_000;
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
     if frame.view.over {
         return result(&model);
     }
     let tellers = [no_leader, no_room, node_news, rolling, failing, scaling];
-    let told = tellers.into_iter().find_map(|tell: fn(&Model) -> Option<Story>| tell(&model));
-    told.unwrap_or_else(|| Story { said: steady(&model), more: costs(&model) })
+    let told = tellers.into_iter().find_map(|tell: fn(&Model) -> Option<StageCaption>| tell(&model));
+    told.unwrap_or_else(|| StageCaption { said: steady(&model), more: costs(&model) })
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -69,7 +69,7 @@ fn ordered(model: &Model) -> String {
     )
 }
 
-fn result(model: &Model) -> Story {
+fn result(model: &Model) -> StageCaption {
     let (view, tally) = (&model.frame.view, model.frame.view.container_tally);
     let stuck = model.world.progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
     let latency = || Some(filled(model, Text::AutoscaleResultLatency, &[&seconds(view.metrics.p99()?)]));
@@ -78,7 +78,7 @@ fn result(model: &Model) -> Story {
         let updated: usize = view.services.iter().map(|service| new_and_ready(model, service)).sum();
         let said =
             filled(model, Text::AutoscaleResultServices, &[&tally.ready, &tally.desired, &updated, &tally.restarts]);
-        return Story { said, more: more.unwrap_or_default() };
+        return StageCaption { said, more: more.unwrap_or_default() };
     };
     let (bill, pools) = (model.money(elastic.bill.total), elastic.pools.unwrap_or_default());
     let said = match elastic.autoscalers.first() {
@@ -91,23 +91,24 @@ fn result(model: &Model) -> Story {
             filled(model, Text::AutoscaleResultPools, &[&bill, &hours, &pools.replaced, &pools.reclaimed])
         }
     };
-    Story { said, more: more.unwrap_or_else(|| steady(model)) }
+    StageCaption { said, more: more.unwrap_or_else(|| steady(model)) }
 }
 
-fn no_leader(model: &Model) -> Option<Story> {
+fn no_leader(model: &Model) -> Option<StageCaption> {
     let is_leaderless = !model.frame.view.control.is_empty() && model.frame.leader().is_none();
-    is_leaderless.then(|| Story { said: model.lang.say(Text::AutoscaleNoLeader).to_owned(), more: steady(model) })
+    is_leaderless
+        .then(|| StageCaption { said: model.lang.translate(Text::AutoscaleNoLeader).to_owned(), more: steady(model) })
 }
 
-fn no_room(model: &Model) -> Option<Story> {
+fn no_room(model: &Model) -> Option<StageCaption> {
     let (view, tally) = (&model.frame.view, model.frame.view.container_tally);
     let homeless = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
     let said = filled(model, Text::AutoscaleFitsNowhere, &[&tally.ready, &tally.desired, &brief(&homeless.name)]);
-    Some(Story { said, more: ordered(model) })
+    Some(StageCaption { said, more: ordered(model) })
 }
 
 /// A spot node that has its notice; else the last node that was ordered, came or went.
-fn node_news(model: &Model) -> Option<Story> {
+fn node_news(model: &Model) -> Option<StageCaption> {
     let (frame, trace) = (model.frame, model.frame.trace());
     let recent =
         || trace.until(frame.view.next).rev().take(REACH).take_while(|it| frame.view.now.since(it.at).0 <= NEWS);
@@ -134,7 +135,10 @@ fn node_news(model: &Model) -> Option<Story> {
     let noticed = model.world.retiring_nodes().into_iter().find(|(_, why)| *why == Retirement::SpotNotice);
     let notice = noticed.map(|(node, _)| filled(model, Text::AutoscaleNoticed, &[&brief(&frame.node_name(node))]));
     let said = notice.or_else(|| model.elastic.and_then(|_| recent().find_map(told)))?;
-    Some(Story { said, more: Some(ordered(model)).filter(|more| !more.is_empty()).unwrap_or_else(|| steady(model)) })
+    Some(StageCaption {
+        said,
+        more: Some(ordered(model)).filter(|more| !more.is_empty()).unwrap_or_else(|| steady(model)),
+    })
 }
 
 fn new_and_ready(model: &Model, service: &ServiceView) -> usize {
@@ -142,7 +146,7 @@ fn new_and_ready(model: &Model, service: &ServiceView) -> usize {
     model.frame.view.containers.iter().filter(is_new).filter(|it| it.status == ContainerStatus::Ready).count()
 }
 
-fn rolling(model: &Model) -> Option<Story> {
+fn rolling(model: &Model) -> Option<StageCaption> {
     let view = &model.frame.view;
     let is_old = |it: &&ContainerView| model.frame.service(it.service).is_some_and(|own| own.version != it.version);
     let service = model.frame.service(view.containers.iter().find(is_old)?.service)?;
@@ -150,29 +154,29 @@ fn rolling(model: &Model) -> Option<Story> {
     let (ready, [most, least]) = (new_and_ready(model, service), model.bounds(service));
     let said = filled(model, Text::AutoscaleRolling, &[&brief(&service.image), &ready, &service.desired, &old]);
     let why = || filled(model, Text::AutoscaleRollingWhy, &[&most, &least]);
-    Some(Story { said, more: failing(model).map_or_else(why, |story| story.said) })
+    Some(StageCaption { said, more: failing(model).map_or_else(why, |story| story.said) })
 }
 
-fn failing(model: &Model) -> Option<Story> {
+fn failing(model: &Model) -> Option<StageCaption> {
     let all = || model.frame.view.containers.iter();
     if let Some(hung) = all().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0) {
         let said = filled(model, Text::AutoscaleChecks, &[&brief(&hung.name), &hung.failed_checks]);
-        return Some(Story { said, more: steady(model) });
+        return Some(StageCaption { said, more: steady(model) });
     }
     let (failed, due) =
         all().filter(|it| it.status == ContainerStatus::BackingOff).find_map(|it| Some((it, it.due?)))?;
     let longest = seconds_of(model.scenario.services.get(failed.service.index())?.restart.max);
-    Some(Story {
+    Some(StageCaption {
         said: filled(model, Text::AutoscaleCrashLoop, &[&brief(&failed.name), &model.until(due)]),
         more: filled(model, Text::AutoscaleBackOffWhy, &[&failed.restarts, &longest]),
     })
 }
 
-fn scaling(model: &Model) -> Option<Story> {
+fn scaling(model: &Model) -> Option<StageCaption> {
     let (lang, scaler @ Scaler { spec, service, turn }) = (model.lang, model.scaler?);
     let Some(turn) = turn else {
         let said = filled(model, Text::AutoscaleNotYet, &[&service.ready, &service.desired, &seconds_of(spec.every)]);
-        return Some(Story { said, more: costs(model) });
+        return Some(StageCaption { said, more: costs(model) });
     };
     let (from, to) = turn.replicas();
     let text = match to.cmp(&from) {
@@ -181,12 +185,15 @@ fn scaling(model: &Model) -> Option<Story> {
         std::cmp::Ordering::Equal => Text::AutoscaleKeeps,
     };
     let [value, target] = [turn.measured().1, spec.target].map(|amount| scaler.amount(lang, amount));
-    let mut more =
-        filled(model, Text::AutoscaleMeasured, &[&value, &target, &turn.by_metric(), &lang.say(metric_name(scaler))]);
+    let mut more = filled(
+        model,
+        Text::AutoscaleMeasured,
+        &[&value, &target, &turn.by_metric(), &lang.translate(metric_name(scaler))],
+    );
     more.extend(reason(lang, scaler, turn).map(|reason| lang.fill(Text::AutoscaleAlso, &[&reason])));
-    more += lang.say(Text::FullStop);
+    more += lang.translate(Text::FullStop);
     let warming = model.frame.view.containers.iter().filter(|container| model.is_warming(container)).count();
     more.extend((warming > 0).then(|| format!(" {}", filled(model, Text::AutoscaleWarmNote, &[&warming]))));
     let to = format_replicas(lang, to.into());
-    Some(Story { said: filled(model, text, &[&brief(&service.name), &from, &to, &service.ready]), more })
+    Some(StageCaption { said: filled(model, text, &[&brief(&service.name), &from, &to, &service.ready]), more })
 }

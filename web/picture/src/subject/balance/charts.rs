@@ -14,7 +14,7 @@ use switchyard::balance::Balance;
 use switchyard::clock::Time;
 use switchyard::policy::Family as _;
 use switchyard::scenario::Binding;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The most bars and the fewest; the core has two to each doubling.
 const BARS: [f64; 2] = [24.0, 10.0];
@@ -29,12 +29,13 @@ pub fn has_canary(frame: &Frame) -> bool {
 }
 
 /// The mean and the 99th percentile in one line.
-pub fn line(pen: &mut Pen, canvas: &Canvas, area: Area) {
+pub fn line(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let all = &canvas.frame.view.metrics.all;
     if all.tasks > 0 {
         let [mean, tail] = figures(canvas);
-        let text = format!("{}: {mean}{}{tail}", canvas.say(Text::BalanceLatency), canvas.say(Text::ListComma));
-        label(pen, (area.x, area.y + 12.0), Type::new(12.0, Ink::Text).bold(), area.width, &text);
+        let text =
+            format!("{}: {mean}{}{tail}", canvas.translate(Text::BalanceLatency), canvas.translate(Text::ListComma));
+        label(pen, (area.x, area.y + 12.0), TextStyle::new(12.0, Colour::Text).bold(), area.width, &text);
     }
 }
 
@@ -44,7 +45,7 @@ fn figures(canvas: &Canvas) -> [String; 2] {
 }
 
 /// A title, and a note at the right where it fits; returns the room below.
-pub fn titled(pen: &mut Pen, area: Area, kind: Type, title: &str, note: &str) -> Area {
+pub fn titled(pen: &mut SvgBuilder, area: Area, kind: TextStyle, title: &str, note: &str) -> Area {
     label(pen, (area.x, area.y + 12.0), kind, area.width, title);
     if width(kind, title) + width(small(), note) + 8.0 <= area.width {
         pen.text(area.right(), area.y + 12.0, small().end(), note);
@@ -53,13 +54,13 @@ pub fn titled(pen: &mut Pen, area: Area, kind: Type, title: &str, note: &str) ->
 }
 
 /// The histogram of the latencies so far. The first bar also has all that are shorter.
-pub fn latencies(pen: &mut Pen, canvas: &Canvas, area: Area) {
+pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
     let note = canvas.fill(Text::BalanceLatencyOf, &[&metrics.all.tasks.to_string()]);
-    let area = titled(pen, area, name(), canvas.say(Text::BalanceLatency), &note);
+    let area = titled(pen, area, name(), canvas.translate(Text::BalanceLatency), &note);
     let (bars, step) = (&metrics.series.latency.bars, |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0)));
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else {
-        return label(pen, (area.x, area.y + 16.0), small(), area.width, canvas.say(Text::BalanceNoneDone));
+        return label(pen, (area.x, area.y + 16.0), small(), area.width, canvas.translate(Text::BalanceNoneDone));
     };
     let high = step(last.0).round() + 1.0;
     let low = (step(first.0).round() - 1.0).clamp(high - BARS[0], high - BARS[1]);
@@ -70,29 +71,29 @@ pub fn latencies(pen: &mut Pen, canvas: &Canvas, area: Area) {
     let x = |seconds: f64| chart.x + chart.width * ((step(seconds) - low) / (high - low));
     for (place, count) in counts.iter().enumerate().filter(|(_, count)| **count > 0.0) {
         let cell = chart.cell(place, [counts.len(), 1], 1.5);
-        pen.rect(cell.split_top(cell.height * (1.0 - count / most) - 1.0, 0.0).1, 1.0, Look::fill(Ink::Class0));
+        pen.rect(cell.split_top(cell.height * (1.0 - count / most) - 1.0, 0.0).1, 1.0, Style::fill(Colour::Class0));
     }
-    pen.line([chart.x, chart.bottom(), chart.right(), chart.bottom()], Look::line(Ink::Strong, 1.0));
+    pen.line([chart.x, chart.bottom(), chart.right(), chart.bottom()], Style::line(Colour::Strong, 1.0));
     let between = [3e-3, 0.03, 0.3, 3.0, 30.0].into_iter().filter(|_| chart.width / (high - low) >= 17.0);
     for tick in [1e-4, 1e-3, 0.01, 0.1, 1.0, 10.0, 600.0, 36_000.0].into_iter().chain(between) {
         let text = seconds(tick);
         if (x(tick) - chart.middle().0).abs() + width(small(), &text) / 2.0 < chart.width / 2.0 + 6.0 {
-            pen.text(x(tick), chart.bottom() + 15.0, Type::new(11.0, Ink::Soft).middle(), &text);
+            pen.text(x(tick), chart.bottom() + 15.0, TextStyle::new(11.0, Colour::Soft).middle(), &text);
         }
     }
     let (stat, [mean, tail]) = (metrics.all.turnaround, figures(canvas));
-    for (key, value, text, ink, y) in
-        [("tail", stat.p99, tail, Ink::Bad, 12.0), ("mean", stat.mean, mean, Ink::Text, 28.0)]
+    for (key, value, text, colour, y) in
+        [("tail", stat.p99, tail, Colour::Bad, 12.0), ("mean", stat.mean, mean, Colour::Text, 28.0)]
     {
-        let (at, kind) = (x(value).clamp(chart.x, chart.right()), Type::new(13.0, ink).bold());
-        pen.line([at, area.y + y - 10.0, at, chart.bottom()], Look::line(ink, 1.5));
+        let (at, kind) = (x(value).clamp(chart.x, chart.right()), TextStyle::new(13.0, colour).bold());
+        pen.line([at, area.y + y - 10.0, at, chart.bottom()], Style::line(colour, 1.5));
         let wide = width(kind, &text);
         let left = if at - 5.0 - wide >= chart.x { at - 5.0 - wide } else { (at + 5.0).min(chart.right() - wide) };
-        item(pen, key, (0.0, 0.0), |pen| pen.haloed((left, area.y + y), kind, Ink::Panel, &text));
+        item(pen, key, (0.0, 0.0), |pen| pen.haloed((left, area.y + y), kind, Colour::Panel, &text));
     }
 }
 
-pub fn history(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area) {
+pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
     let frame = canvas.frame;
     if frame.view.binding == Binding::Late {
         return waiting(pen, canvas, area);
@@ -111,37 +112,37 @@ pub fn history(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area) {
     let is_other = |place: usize| Balance::entry_at(place).is_some_and(|it| it.key != frame.view.balance_policy.key);
     let is_tall = |pick: &Pick| if is_tried { pick.balancer.is_some_and(is_other) } else { pick.from.is_some() };
     let note = match () {
-        () if recent.count(|pick| pick.has_failed) > 0 => canvas.say(Text::BalanceFailed),
+        () if recent.count(|pick| pick.has_failed) > 0 => canvas.translate(Text::BalanceFailed),
         () if recent.count(is_tall) == 0 => "",
-        () => canvas.say(if is_tried { Text::BalanceOnTrial } else { Text::BalanceMoved }),
+        () => canvas.translate(if is_tried { Text::BalanceOnTrial } else { Text::BalanceMoved }),
     };
-    let area = titled(pen, area, heading(), canvas.say(title), note);
+    let area = titled(pen, area, heading(), canvas.translate(title), note);
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
     let (track, each) = tracks(pen, canvas, area, &names, &rows);
     let pitch = track.width / PICKS as f64;
     for (age, (pick, row)) in recent.picks.iter().zip(rows).enumerate() {
         let Some(row) = row else { continue };
         let (x, y) = (track.right() - pitch * (age as f64 + 0.5), track.y + each * (row as f64 + 0.5));
-        let (look, high) = (Look::line(Ink::Bad, 1.5), (each * 0.5).clamp(5.0, 16.0));
+        let (look, high) = (Style::line(Colour::Bad, 1.5), (each * 0.5).clamp(5.0, 16.0));
         if pick.has_failed {
             pen.line([x - 3.5, y - 4.0, x + 3.5, y + 4.0], look);
             pen.line([x - 3.5, y + 4.0, x + 3.5, y - 4.0], look);
         } else if is_tall(pick) {
-            pen.rect(Area::around((x, y), pitch + 0.5, high * 1.8), 1.0, Look::fill(Ink::Class1));
+            pen.rect(Area::around((x, y), pitch + 0.5, high * 1.8), 1.0, Style::fill(Colour::Class1));
         } else {
-            pen.rect(Area::around((x, y), pitch * 0.85, high), 1.0, Look::fill(Ink::class(pick.class.0)));
+            pen.rect(Area::around((x, y), pitch * 0.85, high), 1.0, Style::fill(Colour::class(pick.class.0)));
         }
     }
 }
 
 /// A track for each name, with its share of the decisions; returns the room of the tracks and the height of one.
-fn tracks(pen: &mut Pen, canvas: &Canvas, area: Area, names: &[&str], rows: &[Option<usize>]) -> (Area, f64) {
-    let (kind, each) = (Type::new(11.0, Ink::Soft), area.height / names.len().max(1) as f64);
+fn tracks(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, names: &[&str], rows: &[Option<usize>]) -> (Area, f64) {
+    let (kind, each) = (TextStyle::new(11.0, Colour::Soft), area.height / names.len().max(1) as f64);
     let left = names.iter().map(|name| width(kind, name)).fold(0.0, f64::max).min(area.width * 0.42);
     let track = Area::new(area.x + left + 6.0, area.y, area.width - left - 46.0, area.height);
     for (row, name) in names.iter().enumerate() {
         let y = area.y + each * (row as f64 + 0.5);
-        pen.line([track.x, y, track.right(), y], Look::line(Ink::Line, 1.0));
+        pen.line([track.x, y, track.right(), y], Style::line(Colour::Line, 1.0));
         if each >= 11.0 || row % 2 == 0 {
             let share = rows.iter().filter(|of| **of == Some(row)).count() as f64 / rows.len().max(1) as f64;
             label(pen, (area.x, y + 4.0), kind, left + 0.01, name);
@@ -151,13 +152,13 @@ fn tracks(pen: &mut Pen, canvas: &Canvas, area: Area, names: &[&str], rows: &[Op
     (track, each)
 }
 
-fn waiting(pen: &mut Pen, canvas: &Canvas, area: Area) {
+fn waiting(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let view = &canvas.frame.view;
     let series = &view.metrics.series;
     let points: Vec<_> = (0..).zip(&series.waiting).map(|(n, it)| (Time(n * series.width.0), f64::from(*it))).collect();
     let end = if view.until == Time::NEVER { crate::ticks::reach(view.now) } else { view.until };
     let top = crate::ticks::top(points.iter().map(|point| point.1).fold(2.0, f64::max));
-    let lines = [Line { name: "", points: &points, look: Look::line(Ink::Class0, 1.5), is_stepped: false }];
-    let title = canvas.say(Text::BalanceWaiting);
+    let lines = [Line { name: "", points: &points, look: Style::line(Colour::Class0, 1.5), is_stepped: false }];
+    let title = canvas.translate(Text::BalanceWaiting);
     Plot { title, lines: &lines, span: (Time::ZERO, end), top: Some(top), format: |it| short(it, 1) }.draw(pen, area);
 }

@@ -6,12 +6,12 @@ use crate::frame::Frame;
 use crate::numbers::{percent, short};
 use crate::subject::canvas::{item, touchable};
 use crate::subject::parts::{inside, label, not_yet, pill, small, width};
-use crate::subject::{Canvas, Touch};
+use crate::subject::{Canvas, ClickAction};
 use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::view::{Health, TaskView, WorkerView};
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most columns, and the least width of one.
 const COLUMNS: usize = 24;
@@ -56,11 +56,14 @@ pub fn absence(frame: &Frame, worker: &WorkerView) -> Option<Text> {
 pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
     let state = absence(frame, worker).unwrap_or(if worker.health == Health::Slow { Text::Slow } else { Text::Up });
     let [running, waiting] = [worker.running.len(), worker.queue.length].map(|count| count.to_string());
-    lang.fill(Text::WorkerLabel, &[&worker.name, lang.say(state), &running, &waiting, &percent(worker.utilisation)])
+    lang.fill(
+        Text::WorkerLabel,
+        &[&worker.name, lang.translate(state), &running, &waiting, &percent(worker.utilisation)],
+    )
 }
 
 /// `source` is where the ways to the workers begin, where a balancer is drawn.
-pub fn draw(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area, source: Option<(f64, f64)>) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area, source: Option<(f64, f64)>) {
     let (frame, pick) = (canvas.frame, recent.shown(canvas.frame));
     let labels = pick.map_or(Vec::new(), |pick| Reason::of(frame, canvas.lang, pick).labels);
     let longest = frame.view.workers.iter().max_by_key(|worker| worker.queue.length).filter(|it| it.queue.length > 0);
@@ -77,12 +80,13 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area, source:
         let (x, rank) = (cell(place).middle().0, labels.iter().position(|of| of.0 == worker.id));
         let top = all.y + shape.floor - shape.task * worker.queue.length as f64 - LINE - 4.0;
         if rank.is_some() {
-            let look = if rank == Some(0) { Look::fill(Ink::AccentWash).edge(Ink::Accent, 1.5) } else { not_yet() };
+            let look =
+                if rank == Some(0) { Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5) } else { not_yet() };
             pen.rect(Area::new(x - shape.width / 2.0 - 3.0, all.y, shape.width + 6.0, body.height + 3.0), 8.0, look);
         }
         way(pen, source, [x, pills.y, top.max(all.y)], rank);
         item(pen, &format!("worker-{}", worker.id.0), (x, all.y), |pen| {
-            touchable(pen, Touch::Worker(worker.id), &worker_label(frame, canvas.lang, worker), |pen| {
+            touchable(pen, ClickAction::Worker(worker.id), &worker_label(frame, canvas.lang, worker), |pen| {
                 shape.queue(pen, worker);
                 shape.worker(pen, canvas, worker);
             });
@@ -96,7 +100,7 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area, source:
 }
 
 /// Says how many workers are left out, in a line of its own; returns the room for the others.
-fn without_rest(pen: &mut Pen, canvas: &Canvas, area: Area, drawn: usize) -> Area {
+fn without_rest(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
     let present = canvas.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
     if present <= drawn {
         return area;
@@ -107,11 +111,11 @@ fn without_rest(pen: &mut Pen, canvas: &Canvas, area: Area, drawn: usize) -> Are
 }
 
 /// The way from the balancer to a column: its axis, where it turns straight, and its end.
-fn way(pen: &mut Pen, source: Option<(f64, f64)>, [x, straight, end]: [f64; 3], rank: Option<usize>) {
+fn way(pen: &mut SvgBuilder, source: Option<(f64, f64)>, [x, straight, end]: [f64; 3], rank: Option<usize>) {
     let look = match rank {
-        Some(0) => Look::line(Ink::Accent, 3.0),
-        Some(_) => Look::line(Ink::Soft, 1.5).dash("4 3"),
-        None => Look::line(Ink::Strong, 1.0).pale(0.3),
+        Some(0) => Style::line(Colour::Accent, 3.0),
+        Some(_) => Style::line(Colour::Soft, 1.5).dash("4 3"),
+        None => Style::line(Colour::Strong, 1.0).pale(0.3),
     };
     if let Some(from) = source {
         let half = (from.1 + straight) / 2.0;
@@ -120,7 +124,7 @@ fn way(pen: &mut Pen, source: Option<(f64, f64)>, [x, straight, end]: [f64; 3], 
     match rank {
         Some(0) if end > straight + 36.0 => {
             pen.line([x, straight, x, end - 6.0], look);
-            pen.polyline(&[(x - 6.0, end - 10.0), (x, end), (x + 6.0, end - 10.0)], Look::fill(Ink::Accent));
+            pen.polyline(&[(x - 6.0, end - 10.0), (x, end), (x + 6.0, end - 10.0)], Style::fill(Colour::Accent));
         }
         None if source.is_some() => pen.line([x, straight, x, end], look),
         _ => {}
@@ -128,7 +132,7 @@ fn way(pen: &mut Pen, source: Option<(f64, f64)>, [x, straight, end]: [f64; 3], 
 }
 
 /// A worker's score above its column. The closest rival's gives way to the side; further ones are left out where they do not fit.
-fn score(pen: &mut Pen, band: Area, x: f64, (rank, text): (usize, &str), taken: &mut Vec<Area>) {
+fn score(pen: &mut SvgBuilder, band: Area, x: f64, (rank, text): (usize, &str), taken: &mut Vec<Area>) {
     let text = Font::bold(12.0).cut(text, band.width * 0.6);
     let text = if rank == 0 { format!("{text} ✓").trim().to_owned() } else { text };
     let wide = Font::bold(12.0).width(&text) + 17.0;
@@ -138,15 +142,15 @@ fn score(pen: &mut Pen, band: Area, x: f64, (rank, text): (usize, &str), taken: 
         false => at(first.right() + wide / 2.0 + 1.0),
     });
     if let Some(area) = [at(x)].into_iter().chain(beside).find(|area| !taken.iter().any(|other| other.meets(*area))) {
-        let ink = if rank == 0 { Ink::Accent } else { Ink::Soft };
-        item(pen, &format!("score-{rank}"), (0.0, 0.0), |pen| taken.push(pill(pen, area.middle(), ink, &text)));
+        let colour = if rank == 0 { Colour::Accent } else { Colour::Soft };
+        item(pen, &format!("score-{rank}"), (0.0, 0.0), |pen| taken.push(pill(pen, area.middle(), colour, &text)));
     }
 }
 
 /// The names at the foot of the columns, in two rows where one is too tight, and what sets workers apart; returns their height.
-fn feet(pen: &mut Pen, canvas: &Canvas, workers: &[&WorkerView], area: Area) -> f64 {
+fn feet(pen: &mut SvgBuilder, canvas: &Canvas, workers: &[&WorkerView], area: Area) -> f64 {
     let each = area.width / workers.len().max(1) as f64;
-    let kind = Type::new(if each < 70.0 { 11.0 } else { 13.0 }, Ink::Text).middle();
+    let kind = TextStyle::new(if each < 70.0 { 11.0 } else { 13.0 }, Colour::Text).middle();
     let rows = 1 + usize::from(workers.iter().any(|worker| width(kind, &worker.name) > each - 1.0));
     let notes: Vec<_> = workers.iter().map(|worker| notes(canvas, worker)).collect();
     let lines = notes.iter().map(Vec::len).max().unwrap_or(0).min(if area.height < 170.0 { 1 } else { 2 });
@@ -158,30 +162,32 @@ fn feet(pen: &mut Pen, canvas: &Canvas, workers: &[&WorkerView], area: Area) -> 
         let half = width(kind, &worker.name).min(right - left - 1.0) / 2.0;
         let at = (x.min(right - half).max(left + half), top + (place % rows + 1) as f64 * LINE - 1.0);
         label(pen, at, kind, 2.0 * half + 0.01, &worker.name);
-        for (line, (ink, [long, brief])) in notes.iter().take(lines).enumerate() {
+        for (line, (colour, [long, brief])) in notes.iter().take(lines).enumerate() {
             let room = Area::new(x - each / 2.0 - 1.0, top + (rows + line) as f64 * LINE + 2.0, each + 2.0, LINE);
-            inside(pen, room, Type::new(kind.size.min(12.0), *ink), &[long, brief]);
+            inside(pen, room, TextStyle::new(kind.size.min(12.0), *colour), &[long, brief]);
         }
     }
     height
 }
 
 /// What is special about a worker, the gravest first, each in full and in brief.
-fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Ink, [String; 2])> {
+fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
     let (view, mut notes) = (&canvas.frame.view, Vec::new());
-    notes.extend(absence(canvas.frame, worker).map(|text| (Ink::Bad, [canvas.say(text).to_owned(), "×".to_owned()])));
+    notes.extend(
+        absence(canvas.frame, worker).map(|text| (Colour::Bad, [canvas.translate(text).to_owned(), "×".to_owned()])),
+    );
     let errors =
         view.metrics.resilience.as_ref().map(|it| *it.errors.nodes.get(&worker.name).unwrap_or(&it.errors.rate));
     if let Some(share) = errors.filter(|share| *share > 0.0).map(percent) {
-        notes.push((Ink::Bad, [Text::BalanceErrors, Text::BalancePercent].map(|text| canvas.fill(text, &[&share]))));
+        notes.push((Colour::Bad, [Text::BalanceErrors, Text::BalancePercent].map(|text| canvas.fill(text, &[&share]))));
     }
     if worker.health == Health::Slow || view.workers.iter().any(|other| other.nominal_speed != worker.nominal_speed) {
-        let (speed, ink) =
-            (short(worker.speed, 2) + "×", if worker.health == Health::Slow { Ink::Bad } else { Ink::Soft });
-        notes.push((ink, [canvas.fill(Text::BalanceSpeed, &[&speed]), speed]));
+        let (speed, colour) =
+            (short(worker.speed, 2) + "×", if worker.health == Health::Slow { Colour::Bad } else { Colour::Soft });
+        notes.push((colour, [canvas.fill(Text::BalanceSpeed, &[&speed]), speed]));
     }
     if view.workers.iter().any(|other| other.weight != worker.weight) {
-        notes.push((Ink::Soft, [canvas.fill(Text::BalanceWeight, &[&worker.weight.to_string()]), String::new()]));
+        notes.push((Colour::Soft, [canvas.fill(Text::BalanceWeight, &[&worker.weight.to_string()]), String::new()]));
     }
     notes
 }
@@ -198,23 +204,23 @@ impl Shape {
         Self { width, floor, worker, task, marked }
     }
 
-    fn look(&self, task: &TaskView) -> Look {
+    fn look(&self, task: &TaskView) -> Style {
         if self.marked == Some(task.id) {
-            Look::fill(Ink::Accent)
+            Style::fill(Colour::Accent)
         } else {
-            Look::fill(Ink::class(task.class.0)).thin(0.5)
+            Style::fill(Colour::class(task.class.0)).thin(0.5)
         }
     }
 
     /// A block for each task that waits, or one bar where blocks would be too flat; and their number.
-    fn queue(&self, pen: &mut Pen, worker: &WorkerView) {
+    fn queue(&self, pen: &mut SvgBuilder, worker: &WorkerView) {
         let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else { return };
         let (wide, top) = (self.width * 0.82, self.floor - self.task * count as f64);
         if self.task < 5.0 || count > 40 {
             pen.rect(
                 [-wide / 2.0, top - 2.0, wide, self.floor - top],
                 2.0,
-                Look::fill(Ink::class(first.class.0)).thin(0.5),
+                Style::fill(Colour::class(first.class.0)).thin(0.5),
             );
         } else {
             for (place, task) in worker.queue.tasks.iter().enumerate() {
@@ -226,18 +232,18 @@ impl Shape {
         inside(
             pen,
             room,
-            Type::new(if self.width < 30.0 { 11.0 } else { 13.0 }, Ink::Text).bold(),
+            TextStyle::new(if self.width < 30.0 { 11.0 } else { 13.0 }, Colour::Text).bold(),
             &[&count.to_string()],
         );
     }
 
     /// The worker, with what is left of each task that it runs.
-    fn worker(&self, pen: &mut Pen, canvas: &Canvas, worker: &WorkerView) {
+    fn worker(&self, pen: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
         let area = Area::new(-self.width / 2.0, self.floor, self.width, self.worker);
         let is_absent = absence(canvas.frame, worker).is_some();
         let look = match is_absent || worker.health == Health::Slow {
-            true => Look::fill(Ink::BadWash).edge(Ink::Bad, 1.5),
-            false => Look::fill(Ink::Panel).edge(Ink::Strong, 1.0),
+            true => Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5),
+            false => Style::fill(Colour::Panel).edge(Colour::Strong, 1.0),
         };
         let margin = self.width.min(self.worker) / 8.0;
         pen.rect(area, margin + 1.0, look);
@@ -247,15 +253,15 @@ impl Shape {
             let done = slot.height * (1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64).clamp(0.0, 1.0);
             pen.rect(slot, 3.0, self.look(task).pale(0.35));
             pen.rect(slot.split_top(done, 0.0).1, 3.0, self.look(task));
-            let kind = Type::new(12.0, Ink::Text).bold().middle();
+            let kind = TextStyle::new(12.0, Colour::Text).bold().middle();
             if width(kind, &task.name) + 12.0 <= slot.width && slot.height >= 20.0 && !is_absent {
-                pen.haloed((slot.middle().0, slot.middle().1 + 4.0), kind, Ink::Panel, &task.name);
+                pen.haloed((slot.middle().0, slot.middle().1 + 4.0), kind, Colour::Panel, &task.name);
             }
         }
         if is_absent {
-            pen.hatch(area.inset(2.0, 2.0), 8.0, Look::line(Ink::Bad, 1.0));
+            pen.hatch(area.inset(2.0, 2.0), 8.0, Style::line(Colour::Bad, 1.0));
         } else if running == 0 {
-            inside(pen, area, Type::new(11.0, Ink::Soft), &[canvas.say(Text::Idle)]);
+            inside(pen, area, TextStyle::new(11.0, Colour::Soft), &[canvas.translate(Text::Idle)]);
         }
     }
 }

@@ -27,7 +27,7 @@ const WEIGHTED: [&str; 5] =
 
 pub fn balancers(scenario: &Scenario, lang: Lang, label: Text, usual: &[&str]) -> Knob {
     let choice = |key: &str| Choice::new(balancer_name(lang, key), "policies.balance", key);
-    Knob::among(lang.say(label), scenario.policies.balance.key(), usual, choice)
+    Knob::among(lang.translate(label), scenario.policies.balance.key(), usual, choice)
 }
 
 /// A knob for a parameter of the scenario's balancer, whose other parameters stay.
@@ -67,14 +67,14 @@ fn healing(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             let shown = if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
             Choice::new(shown, "policies.heal", serde_json::to_string(&rules).unwrap_or_default())
         };
-        Some(Knob::numeric(lang.say(label), value_of(rule, param)?, usual, choice))
+        Some(Knob::numeric(lang.translate(label), value_of(rule, param)?, usual, choice))
     })
 }
 
 fn choices(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let all = scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
     (scenario.policies.balance.key() == "power_of_d_choices")
-        .then(|| balancer_param(scenario, lang.say(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, all]))?
+        .then(|| balancer_param(scenario, lang.translate(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, all]))?
 }
 
 /// Under a load that swings, a central queue asks for capacity; under a steady one, for the comparison with many queues.
@@ -92,12 +92,12 @@ fn late(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let own = f64::from(nodes.count);
         let choice = |count| Choice::new(short(count, 0), "nodes.0.count", short(count, 0));
         let usual = [own + (own / 4.0).floor(), (own * 1.5).ceil(), own * 2.0];
-        return Some(Knob::numeric(lang.say(Text::Workers), own, &usual, choice));
+        return Some(Knob::numeric(lang.translate(Text::Workers), own, &usual, choice));
     }
     let choice = |key: &str| {
         let label = if key == "late" { Text::BalanceKnobLate } else { Text::BalanceKnobEarly };
-        Choice::new(lang.say(label), "policies.binding", key)
+        Choice::new(lang.translate(label), "policies.binding", key)
     };
     (policies.place.key() == "balancer" && sources.iter().all(|source| source.keys.is_none()))
-        .then(|| Knob::among(lang.say(Text::BalanceKnobQueues), "late", &["late", "early"], choice))
+        .then(|| Knob::among(lang.translate(Text::BalanceKnobQueues), "late", &["late", "early"], choice))
 }

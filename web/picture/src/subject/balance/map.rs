@@ -14,7 +14,7 @@ use std::f64::consts::TAU;
 use switchyard::clock::Duration;
 use switchyard::ids::ClassId;
 use switchyard::view::WorkerView;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// More regions are not mapped.
 const REGIONS: usize = 8;
@@ -38,7 +38,7 @@ struct Region<'a> {
 }
 
 /// Texts that wait for a free place near their point: its distance from them, their lines, and the key of a region's.
-type LabelRequest = (Point, f64, Vec<(Type, String)>, Option<usize>);
+type LabelRequest = (Point, f64, Vec<(TextStyle, String)>, Option<usize>);
 
 impl<'a> Map<'a> {
     /// `None` unless the workers stand in several regions.
@@ -71,7 +71,7 @@ impl<'a> Map<'a> {
         self.regions.iter().all(|region| region.place.is_some())
     }
 
-    pub fn draw(&self, pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area) {
+    pub fn draw(&self, pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
         let inner = card(pen, area);
         let points = self.on_globe(pen, inner).unwrap_or_else(|| self.on_ellipse(inner));
         let gaps = points.iter().enumerate().flat_map(|(n, a)| points[..n].iter().map(|b| distance(*a, *b)));
@@ -87,17 +87,17 @@ impl<'a> Map<'a> {
                 let (start, end) = (toward(points[from], end, radius + 2.0), toward(end, points[from], radius + 2.0));
                 let half = toward(start, end, distance(start, end) / 2.0);
                 if share > 0.0 {
-                    let ink = region.ink();
-                    flow(pen, [start, end], 2.0 + share * (radius / 2.0).min(10.0), ink);
+                    let colour = region.colour();
+                    flow(pen, [start, end], 2.0 + share * (radius / 2.0).min(10.0), colour);
                     taken.extend((1..20).map(|n| {
                         Area::around(toward(start, end, distance(start, end) * f64::from(n) / 20.0), 2.0, 2.0)
                     }));
                     let share = canvas.fill(Text::BalancePercent, &[&percent(share)]);
-                    let lines = [share].into_iter().chain(latency).map(|it| (Type::new(12.0, ink).bold(), it));
+                    let lines = [share].into_iter().chain(latency).map(|it| (TextStyle::new(12.0, colour).bold(), it));
                     wishes.push((half, 9.0, lines.collect(), None));
                 } else if let Some(latency) = latency.filter(|_| from < to && self.share(recent, to, from) == 0.0) {
-                    pen.line([start.0, start.1, end.0, end.1], Look::line(Ink::Strong, 1.0).dash("4 3"));
-                    wishes.push((half, 3.0, vec![(Type::new(11.0, Ink::Soft), latency)], None));
+                    pen.line([start.0, start.1, end.0, end.1], Style::line(Colour::Strong, 1.0).dash("4 3"));
+                    wishes.push((half, 3.0, vec![(TextStyle::new(11.0, Colour::Soft), latency)], None));
                 }
             }
         }
@@ -116,23 +116,23 @@ impl<'a> Map<'a> {
         went as f64 / recent.count(|pick| classes.contains(&pick.class)).max(1) as f64
     }
 
-    fn lines(&self, canvas: &Canvas, recent: &Recent, place: usize) -> Vec<(Type, String)> {
+    fn lines(&self, canvas: &Canvas, recent: &Recent, place: usize) -> Vec<(TextStyle, String)> {
         let (region, stay) = (&self.regions[place], self.share(recent, place, place));
         let up = region.workers.iter().filter(|worker| absence(canvas.frame, worker).is_none()).count();
-        let mut lines = vec![(Type::new(14.0, Ink::Text).bold(), Font::bold(14.0).cut(&region.name, 110.0))];
+        let mut lines = vec![(TextStyle::new(14.0, Colour::Text).bold(), Font::bold(14.0).cut(&region.name, 110.0))];
         if !region.classes.is_empty() {
             let text = if stay > 0.0 { Text::BalanceStay } else { Text::BalanceClients };
-            lines.push((Type::new(11.0, region.ink()).bold(), canvas.fill(text, &[&percent(stay)])));
+            lines.push((TextStyle::new(11.0, region.colour()).bold(), canvas.fill(text, &[&percent(stay)])));
         }
         if !region.workers.is_empty() {
-            let kind = Type::new(11.0, if up < region.workers.len() { Ink::Bad } else { Ink::Soft });
+            let kind = TextStyle::new(11.0, if up < region.workers.len() { Colour::Bad } else { Colour::Soft });
             lines.push((kind, canvas.fill(Text::BalanceUp, &[&up.to_string(), &region.workers.len().to_string()])));
         }
         lines
     }
 
     /// Draws the grid, and returns the points; `None` when a region has no place.
-    fn on_globe(&self, pen: &mut Pen, area: Area) -> Option<Vec<Point>> {
+    fn on_globe(&self, pen: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
         let places: Vec<Point> = self.regions.iter().map(|region| region.place).collect::<Option<_>>()?;
         let range = |of: fn(&Point) -> f64| {
             let (low, high) = places.iter().map(of).fold((180.0, -180.0), |(a, b), it| (it.min(a), it.max(b)));
@@ -144,7 +144,7 @@ impl<'a> Map<'a> {
         let at = |place: Point| (x + (place.0 - longitude) * scale, y - 8.0 - (place.1 - latitude) * scale);
         for degrees in -18..=18 {
             let ((x, y), look) =
-                (at((f64::from(degrees) * 10.0, f64::from(degrees) * 10.0)), Look::line(Ink::Line, 1.0));
+                (at((f64::from(degrees) * 10.0, f64::from(degrees) * 10.0)), Style::line(Colour::Line, 1.0));
             if (area.x..area.right()).contains(&x) {
                 pen.line([x, area.y, x, area.bottom()], look);
             }
@@ -164,14 +164,14 @@ impl<'a> Map<'a> {
 }
 
 impl Region<'_> {
-    fn ink(&self) -> Ink {
-        self.classes.first().map_or(Ink::Strong, |class| Ink::class(class.0))
+    fn colour(&self) -> Colour {
+        self.classes.first().map_or(Colour::Strong, |class| Colour::class(class.0))
     }
 
     /// A disc with its workers, whose edge is the thicker the more of its tasks stay.
-    fn draw(&self, pen: &mut Pen, frame: &Frame, (x, y): Point, radius: f64, stay: f64) {
-        let ground = if self.workers.is_empty() { self.ink() } else { Ink::Stage };
-        pen.circle(x, y, radius, Look::fill(ground).edge(self.ink(), 1.5 + stay * radius / 7.0));
+    fn draw(&self, pen: &mut SvgBuilder, frame: &Frame, (x, y): Point, radius: f64, stay: f64) {
+        let ground = if self.workers.is_empty() { self.colour() } else { Colour::Stage };
+        pen.circle(x, y, radius, Style::fill(ground).edge(self.colour(), 1.5 + stay * radius / 7.0));
         let count = self.workers.len().min(16);
         let columns = (count as f64).sqrt().ceil().max(1.0) as usize;
         let (rows, each) = (count.div_ceil(columns), radius * 1.25 / columns as f64);
@@ -179,11 +179,11 @@ impl Region<'_> {
         for (place, worker) in self.workers.iter().take(count).enumerate().filter(|_| each >= 5.0) {
             let cell = grid.cell(place, [columns, rows], each / 6.0);
             if absence(frame, worker).is_some() {
-                pen.rect(cell, 2.0, Look::fill(Ink::BadWash).edge(Ink::Bad, 1.0));
-                pen.hatch(cell, 5.0, Look::line(Ink::Bad, 1.0));
+                pen.rect(cell, 2.0, Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0));
+                pen.hatch(cell, 5.0, Style::line(Colour::Bad, 1.0));
             } else {
-                let ink = worker.running.first().map_or(Ink::Panel, |task| Ink::class(task.class.0));
-                pen.rect(cell, 2.0, Look::fill(ink).thin(0.6).edge(Ink::Strong, 1.0));
+                let colour = worker.running.first().map_or(Colour::Panel, |task| Colour::class(task.class.0));
+                pen.rect(cell, 2.0, Style::fill(colour).thin(0.6).edge(Colour::Strong, 1.0));
             }
         }
     }
@@ -207,15 +207,15 @@ fn toward(from: Point, to: Point, by: f64) -> Point {
     (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
 }
 
-fn flow(pen: &mut Pen, [from, to]: [Point; 2], thickness: f64, ink: Ink) {
+fn flow(pen: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Colour) {
     let neck = toward(to, from, (8.0 + thickness).min(distance(from, to)));
     let (dx, dy) = ((to.0 - neck.0) * 0.6, (to.1 - neck.1) * 0.6);
-    pen.line([from.0, from.1, neck.0, neck.1], Look::line(ink, thickness));
-    pen.polyline(&[(neck.0 - dy, neck.1 + dx), to, (neck.0 + dy, neck.1 - dx)], Look::fill(ink));
+    pen.line([from.0, from.1, neck.0, neck.1], Style::line(colour, thickness));
+    pen.polyline(&[(neck.0 - dy, neck.1 + dx), to, (neck.0 + dy, neck.1 - dx)], Style::fill(colour));
 }
 
 /// Writes as many lines as find room, on the first free side of their point.
-fn write(pen: &mut Pen, bounds: Area, ((x, y), gap, lines, region): &LabelRequest, taken: &mut Vec<Area>) {
+fn write(pen: &mut SvgBuilder, bounds: Area, ((x, y), gap, lines, region): &LabelRequest, taken: &mut Vec<Area>) {
     let outward = if *y < bounds.middle().1 - 10.0 { -1.0 } else { 1.0 };
     let sides =
         [(0.0, outward), (-1.0, 0.0), (1.0, 0.0), (0.0, -outward), (-1.0, 1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, -1.0)];
@@ -234,7 +234,7 @@ fn write(pen: &mut Pen, bounds: Area, ((x, y), gap, lines, region): &LabelReques
         taken.push(area);
         return item(pen, &key, (0.0, 0.0), |pen| {
             for (line, (kind, text)) in lines.iter().enumerate() {
-                pen.haloed((area.middle().0, area.y + 12.0 + 15.0 * line as f64), kind.middle(), Ink::Panel, text);
+                pen.haloed((area.middle().0, area.y + 12.0 + 15.0 * line as f64), kind.middle(), Colour::Panel, text);
             }
         });
     }

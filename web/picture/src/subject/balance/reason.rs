@@ -39,13 +39,15 @@ impl Reason {
             return compared;
         }
         match key {
-            _ if frame.view.binding == Binding::Late => plain(Text::BalanceWentFree, lang.say(Text::BalanceFree), ""),
-            "round_robin" => plain(Text::BalanceWentTurn, lang.say(Text::BalanceTurn), ""),
-            "lvs_weighted_round_robin" | "weighted_least_request" => {
-                plain(Text::BalanceWentWeighted, lang.say(Text::BalanceTurn), "")
+            _ if frame.view.binding == Binding::Late => {
+                plain(Text::BalanceWentFree, lang.translate(Text::BalanceFree), "")
             }
-            "random" => plain(Text::BalanceWentRandom, lang.say(Text::BalanceDrawn), ""),
-            "weighted_random" => plain(Text::BalanceWentChance, lang.say(Text::BalanceDrawn), ""),
+            "round_robin" => plain(Text::BalanceWentTurn, lang.translate(Text::BalanceTurn), ""),
+            "lvs_weighted_round_robin" | "weighted_least_request" => {
+                plain(Text::BalanceWentWeighted, lang.translate(Text::BalanceTurn), "")
+            }
+            "random" => plain(Text::BalanceWentRandom, lang.translate(Text::BalanceDrawn), ""),
+            "weighted_random" => plain(Text::BalanceWentChance, lang.translate(Text::BalanceDrawn), ""),
             "bandit" => match arm_of(frame, pick).and_then(|arm| arms(frame, lang).get(arm).copied()) {
                 Some(arm) => plain(Text::BalanceWentArm, arm, arm),
                 None => plain(Text::BalanceWent, "", ""),
@@ -82,7 +84,7 @@ fn terms(frame: &Frame, key: &str) -> Option<Terms> {
     // Peak EWMA gives a penalty beyond all time to a worker that has tasks and has never replied.
     let time = |lang: Lang, score: i64| match score.unsigned_abs() {
         micros @ 0..LONGEST => length(Duration(micros)),
-        _ => lang.say(Text::BalanceNoReply).to_owned(),
+        _ => lang.translate(Text::BalanceNoReply).to_owned(),
     };
     let is_weighted = || frame.view.workers.iter().any(|worker| worker.weight != 1);
     Some(match key {

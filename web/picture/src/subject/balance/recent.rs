@@ -4,7 +4,7 @@ use crate::frame::Frame;
 use crate::timeline::mark_of;
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
-use switchyard::trace::{Event, EventKind, Incident, Rule, Verdict, Who};
+use switchyard::trace::{CandidateId, Event, EventKind, Incident, Rule, Verdict};
 
 /// The most decisions that are read, and the most events that are read to find them.
 pub const PICKS: usize = 100;
@@ -29,7 +29,7 @@ impl Pick {
     pub fn looked_at(&self, frame: &Frame) -> Vec<(NodeId, i64)> {
         let trace = frame.trace();
         let open = trace.candidates(self.seq).filter(|it| matches!(it.verdict, Verdict::Chosen | Verdict::Passed));
-        open.filter_map(|it| if let Who::Node(node) = it.who { Some((node, it.score)) } else { None }).collect()
+        open.filter_map(|it| if let CandidateId::Node(node) = it.who { Some((node, it.score)) } else { None }).collect()
     }
 }
 

@@ -5,7 +5,7 @@ use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::{SECOND, Time};
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::trace::EventKind;
 
 fn at(scenario: &str, seconds: u64) -> Frame {
@@ -30,7 +30,7 @@ fn every_scenario_can_be_read() {
              until: 3s\nversion: 1\n{tasks}"
         ),
     ];
-    assert_is_sound(Subject::Balance, &others.each_ref().map(String::as_str));
+    assert_is_sound(PictureKind::Balance, &others.each_ref().map(String::as_str));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use super::recent::Recent;
 use crate::frame::{Frame, Side};
 use crate::numbers::{percent, seconds};
 use crate::text::{Lang, Text, unfinished_sentence};
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use crate::wording::{filled, headline};
 use switchyard::progress::Cause;
 use switchyard::scenario::Binding;
@@ -17,7 +17,7 @@ use switchyard_diagram::svg::Font;
 /// For how many seconds of watching news goes before decisions.
 const NEWS_SECONDS: u64 = 3;
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return result(frame, lang);
     }
@@ -29,9 +29,9 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
         (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
             (state(frame, lang, &recent), rule(frame, lang))
         }
-        (_, None) => (lang.say(Text::BalanceStart).to_owned(), rule(frame, lang)),
+        (_, None) => (lang.translate(Text::BalanceStart).to_owned(), rule(frame, lang)),
     };
-    Story { said: brief(&said), more }
+    StageCaption { said: brief(&said), more }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -113,17 +113,17 @@ pub fn latency(frame: &Frame, lang: Lang) -> String {
     }
 }
 
-fn result(frame: &Frame, lang: Lang) -> Story {
+fn result(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
     let ejections = metrics.resilience.as_ref().and_then(|it| it.healing.as_ref()).map_or(0, |it| it.ejections);
     if let Some(clients) = metrics.clients().filter(|clients| clients.failed > 0) {
         let said = filled(lang, Text::BalanceEndFailed, &[&clients.failed, &clients.requests, &ejections]);
-        return Story { said, more: left_over(frame, lang).unwrap_or_else(|| latency(frame, lang)) };
+        return StageCaption { said, more: left_over(frame, lang).unwrap_or_else(|| latency(frame, lang)) };
     }
     let busy = |worker: &&WorkerView| (worker.utilisation * 1e6) as u64;
     let spread = present(frame).max_by_key(busy).zip(present(frame).min_by_key(busy)).map(|(most, least)| {
         let shares = [most, least].map(|worker| percent(worker.utilisation));
         lang.fill(Text::BalanceEndBusy, &[&most.name, &shares[0], &least.name, &shares[1]])
     });
-    Story { said: latency(frame, lang), more: left_over(frame, lang).or(spread).unwrap_or_default() }
+    StageCaption { said: latency(frame, lang), more: left_over(frame, lang).or(spread).unwrap_or_default() }
 }

@@ -10,12 +10,12 @@ use crate::subject::past;
 use crate::subject::plot::Scale;
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The top of the axis, in thresholds.
 const TOP: f64 = 1.25;
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, watch: &Watch, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     let (world, now, values) = (past::world(canvas.frame), canvas.frame.view.now, watch.policy.values());
     let (title, text, threshold) = match watch.policy.key() {
         "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, short(values.real(2), 1)),
@@ -35,35 +35,40 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, watch: &Watch, area: Area) {
     let inner = Area::new(room.x + left, room.y + 16.0, room.width - left, (room.height - 54.0).max(10.0));
     let scale = Scale { area: inner, span: (from, end.max(from + watch.periods(14))), top: TOP };
     let y = scale.y(1.0);
-    pen.line([inner.x, inner.bottom(), inner.right(), inner.bottom()], Look::line(Ink::Line, 1.0));
+    pen.line([inner.x, inner.bottom(), inner.right(), inner.bottom()], Style::line(Colour::Line, 1.0));
     pen.text(inner.x - 6.0, inner.bottom() + 3.0, small().end(), "0");
     pen.text(inner.x - 6.0, y + 4.0, small().end(), &threshold);
-    pen.line([inner.x, y, inner.right(), y], Look::line(Ink::Text, 1.3).dash("5 4"));
+    pen.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
     lanes::marks(pen, canvas, watch, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
-    pen.polyline(&clipped(scale, &points.collect::<Vec<_>>()), Look::line(Ink::Accent, 2.2));
-    pen.haloed((inner.x + 4.0, y - 4.0), Type::new(12.0, Ink::Text).bold(), Ink::Panel, canvas.say(text));
+    pen.polyline(&clipped(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
+    pen.haloed(
+        (inner.x + 4.0, y - 4.0),
+        TextStyle::new(12.0, Colour::Text).bold(),
+        Colour::Panel,
+        canvas.translate(text),
+    );
     for verdict in watch.verdicts.iter().rev().filter(|it| it.node == watch.focus.id && it.from >= from).take(24) {
         pen.circle(
             scale.x(verdict.from),
             y,
             4.5,
-            Look::fill(if verdict.failed.is_some() { Ink::Text } else { Ink::Bad }),
+            Style::fill(if verdict.failed.is_some() { Colour::Text } else { Colour::Bad }),
         );
     }
     beats(pen, canvas, watch, silences.iter().map(|silence| silence[0].0).collect(), scale);
 }
 
 /// Below the scale, a heart for each heartbeat that came and a hollow one for each that is overdue; below them the time.
-fn beats(pen: &mut Pen, canvas: &Canvas, watch: &Watch, heard: Vec<Time>, scale: Scale) {
+fn beats(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, heard: Vec<Time>, scale: Scale) {
     let (y, now) = (scale.area.bottom() + 10.0, canvas.frame.view.now);
     let last = heard.last().copied().unwrap_or(now);
     for at in heard.into_iter().filter(|at| *at > scale.span.0) {
-        heart(pen, (scale.x(at), y), Look::fill(Ink::Term1));
+        heart(pen, (scale.x(at), y), Style::fill(Colour::Term1));
     }
     let missed = (1..40).map(|count| last + watch.periods(count));
     for at in missed.take_while(|at| *at + Duration(watch.period.0 / 2) < now && *at < scale.span.1) {
-        heart(pen, (scale.x(at), y), Look::line(Ink::Strong, 1.0));
+        heart(pen, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
     }
     Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.time_axis(pen);
 }

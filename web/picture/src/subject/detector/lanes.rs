@@ -12,23 +12,23 @@ use crate::text::Text;
 use switchyard::clock::Time;
 use switchyard::detect::swim::Status;
 use switchyard::view::WorkerView;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most stretches of a lane; earlier ones are left blank.
 const STRETCHES: usize = 40;
 
 /// A state as it is drawn: its word, its colour, and whether that is solid.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Tone(pub Text, pub Ink, pub bool);
+pub struct StateStyle(pub Text, pub Colour, pub bool);
 
-pub const ALIVE: Tone = Tone(Text::DetectorAlive, Ink::Good, false);
-pub const SUSPECT: Tone = Tone(Text::DetectorSuspect, Ink::Class1, false);
-pub const DEAD: Tone = Tone(Text::DetectorDead, Ink::Text, true);
-const NO_NEWS: Tone = Tone(Text::DetectorNoNews, Ink::Class1, false);
-const UNDETECTED: Tone = Tone(Text::DetectorUndetected, Ink::Bad, false);
-const FALSE_ALARM: Tone = Tone(Text::DetectorFalseAlarm, Ink::Bad, true);
+pub const ALIVE: StateStyle = StateStyle(Text::DetectorAlive, Colour::Good, false);
+pub const SUSPECT: StateStyle = StateStyle(Text::DetectorSuspect, Colour::Class1, false);
+pub const DEAD: StateStyle = StateStyle(Text::DetectorDead, Colour::Text, true);
+const NO_NEWS: StateStyle = StateStyle(Text::DetectorNoNews, Colour::Class1, false);
+const UNDETECTED: StateStyle = StateStyle(Text::DetectorUndetected, Colour::Bad, false);
+const FALSE_ALARM: StateStyle = StateStyle(Text::DetectorFalseAlarm, Colour::Bad, true);
 
-impl Tone {
+impl StateStyle {
     pub fn of(status: Status, method: Method) -> Self {
         match status {
             Status::Alive => ALIVE,
@@ -43,30 +43,36 @@ impl Tone {
         [[ALIVE, FALSE_ALARM], [UNDETECTED, DEAD]][usize::from(is_down)][usize::from(is_given_up)]
     }
 
-    pub fn look(self) -> Look {
-        Look::fill(self.1).thin(if self.2 {
+    pub fn look(self) -> Style {
+        Style::fill(self.1).thin(if self.2 {
             1.0
-        } else if self.1 == Ink::Good {
+        } else if self.1 == Colour::Good {
             0.17
         } else {
             0.32
         })
     }
 
-    pub fn letters(self) -> Type {
-        Type::new(12.0, if self.2 { Ink::Panel } else { Ink::Text }).bold()
+    pub fn letters(self) -> TextStyle {
+        TextStyle::new(12.0, if self.2 { Colour::Panel } else { Colour::Text }).bold()
     }
 }
 
 pub struct Lane {
     pub name: String,
     /// Ascending. Each holds until the next, the last until now.
-    pub changes: Vec<(Time, Tone)>,
+    pub changes: Vec<(Time, StateStyle)>,
 }
 
 /// The lanes that have room, above 20 pixels for an axis.
-pub fn draw(pen: &mut Pen, canvas: &Canvas, (key, lanes): (&str, &[Lane]), span: (Time, Time), area: Area) -> Scale {
-    let (bold, height) = (Type::new(12.0, Ink::Text).bold(), (area.height - 20.0).max(12.0));
+pub fn draw(
+    pen: &mut SvgBuilder,
+    canvas: &Canvas,
+    (key, lanes): (&str, &[Lane]),
+    span: (Time, Time),
+    area: Area,
+) -> Scale {
+    let (bold, height) = (TextStyle::new(12.0, Colour::Text).bold(), (area.height - 20.0).max(12.0));
     let lanes = &lanes[..lanes.len().min((height / 11.5) as usize)];
     let left = lanes.iter().map(|lane| width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
     let scale = Scale { area: Area::new(area.x + left, area.y, area.width - left, height), span, top: 1.0 };
@@ -74,17 +80,17 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, (key, lanes): (&str, &[Lane]), span:
         let row = scale.area.cell(place, [1, lanes.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
         label(pen, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
-        pen.rect(row, 2.0, Look::fill(Ink::Line).thin(0.3));
+        pen.rect(row, 2.0, Style::fill(Colour::Line).thin(0.3));
         item(pen, &format!("{key}-{place}"), (0.0, 0.0), |pen| stretches(pen, canvas, lane, scale, row));
     }
     let x = scale.x(canvas.frame.view.now);
     if canvas.frame.view.now <= span.1 {
-        pen.line([x, area.y, x, scale.area.bottom()], Look::line(Ink::Accent, 1.5));
+        pen.line([x, area.y, x, scale.area.bottom()], Style::line(Colour::Accent, 1.5));
     }
     scale
 }
 
-fn stretches(pen: &mut Pen, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
+fn stretches(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, row: Area) {
     let ends = lane.changes.iter().skip(1).map(|change| change.0).chain([canvas.frame.view.now]);
     let all = lane.changes.iter().zip(ends).filter(|((from, _), to)| *to > scale.span.0 && *from < scale.span.1);
     let all: Vec<_> = all.collect();
@@ -94,7 +100,7 @@ fn stretches(pen: &mut Pen, canvas: &Canvas, lane: &Lane, scale: Scale, row: Are
             let x = scale.x(*from);
             let bar = Area { x, width: (scale.x(*to) - x).max(if is_solid { 3.0 } else { 0.0 }), ..row };
             pen.rect(bar, 0.0, tone.look());
-            let word = canvas.say(tone.0);
+            let word = canvas.translate(tone.0);
             if width(tone.letters(), word) + 10.0 <= bar.width && row.height >= 10.0 {
                 pen.text(x + 6.0, row.middle().1 + 4.0, tone.letters(), word);
             }
@@ -103,10 +109,10 @@ fn stretches(pen: &mut Pen, canvas: &Canvas, lane: &Lane, scale: Scale, row: Are
 }
 
 /// A title with a key to some tones beside it, where there is room; returns the room below.
-pub fn keyed(pen: &mut Pen, canvas: &Canvas, title: &str, tones: &[Tone], area: Area) -> Area {
+pub fn keyed(pen: &mut SvgBuilder, canvas: &Canvas, title: &str, tones: &[StateStyle], area: Area) -> Area {
     let mut x = area.right();
     for tone in tones.iter().rev() {
-        let word = canvas.say(tone.0);
+        let word = canvas.translate(tone.0);
         x -= width(small(), word) + 28.0;
         if x >= area.x + width(heading(), title) {
             pen.rect([x + 12.0, area.y + 2.0, 11.0, 11.0], 2.0, tone.look());
@@ -117,19 +123,21 @@ pub fn keyed(pen: &mut Pen, canvas: &Canvas, title: &str, tones: &[Tone], area: 
 }
 
 /// When the worker in question failed and when it was declared dead, with words in the 16 pixels above the scale.
-pub fn marks(pen: &mut Pen, canvas: &Canvas, watch: &Watch, scale: Scale) {
-    let failed = watch.fault().map(|fault| (fault.from, Ink::Bad, canvas.say(fault.kind).to_owned()));
+pub fn marks(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, scale: Scale) {
+    let failed = watch.fault().map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
     let declared = watch.verdict().map(|verdict| match verdict.failed {
-        Some(at) => (verdict.from, Ink::Text, canvas.fill(Text::DetectorDeadAfter, &[&length(verdict.from.since(at))])),
-        None => (verdict.from, Ink::Bad, canvas.say(Text::DetectorFalseAlarm).to_owned()),
+        Some(at) => {
+            (verdict.from, Colour::Text, canvas.fill(Text::DetectorDeadAfter, &[&length(verdict.from.since(at))]))
+        }
+        None => (verdict.from, Colour::Bad, canvas.translate(Text::DetectorFalseAlarm).to_owned()),
     });
     let mut taken = Area::default();
     for (place, mark) in [declared, failed].into_iter().enumerate() {
-        let Some((at, ink, text)) = mark.filter(|mark| (scale.span.0..=scale.span.1).contains(&mark.0)) else {
+        let Some((at, colour, text)) = mark.filter(|mark| (scale.span.0..=scale.span.1).contains(&mark.0)) else {
             continue;
         };
-        let (x, kind, top) = (scale.x(at), Type::new(12.0, ink).bold(), scale.area.y);
-        pen.line([x, top - 3.0, x, scale.area.bottom()], Look::line(ink, 1.3).dash("4 3"));
+        let (x, kind, top) = (scale.x(at), TextStyle::new(12.0, colour).bold(), scale.area.y);
+        pen.line([x, top - 3.0, x, scale.area.bottom()], Style::line(colour, 1.3).dash("4 3"));
         let wide = width(kind, &text);
         let left = if place == 0 {
             x - 8.0
@@ -146,12 +154,12 @@ pub fn marks(pen: &mut Pen, canvas: &Canvas, watch: &Watch, scale: Scale) {
 }
 
 /// What each member has thought of the worker in question. Once all hold it dead, the axis stands still.
-pub fn opinions(pen: &mut Pen, canvas: &Canvas, watch: &Watch, area: Area) {
+pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     let (world, now) = (past::world(canvas.frame), canvas.frame.view.now);
     let lane = |member: Option<&WorkerView>| {
         let opinion = world.opinion(member.map(|worker| worker.id), watch.focus.id).unwrap_or_default();
-        let changes = opinion.changes().iter().map(|(at, status)| (*at, Tone::of(*status, watch.method)));
-        let name = member.map_or(canvas.say(Text::DetectorMonitor), |worker| &worker.name).to_owned();
+        let changes = opinion.changes().iter().map(|(at, status)| (*at, StateStyle::of(*status, watch.method)));
+        let name = member.map_or(canvas.translate(Text::DetectorMonitor), |worker| &worker.name).to_owned();
         Lane { name, changes: [(Time::ZERO, ALIVE)].into_iter().chain(changes).collect() }
     };
     let others = watch.drawn.iter().filter(|worker| worker.id != watch.focus.id).map(|worker| Some(*worker));
@@ -169,7 +177,7 @@ pub fn opinions(pen: &mut Pen, canvas: &Canvas, watch: &Watch, area: Area) {
 }
 
 /// The verdicts of the whole run, held against the truth.
-pub fn verdicts(pen: &mut Pen, canvas: &Canvas, watch: &Watch, area: Area) {
+pub fn verdicts(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     let (frame, start) = (canvas.frame, past::horizon(canvas.frame, &canvas.frame.trace()));
     let lane = |worker: &&WorkerView| {
         let faults = watch.faults.iter().filter(|it| it.node == Some(worker.id)).map(|it| (0, it.from, it.to));
@@ -180,17 +188,17 @@ pub fn verdicts(pen: &mut Pen, canvas: &Canvas, watch: &Watch, area: Area) {
         // A verdict from before the reach of the trace still stands.
         let mut state = [false, worker.suspected && !turns.iter().any(|turn| turn.1 == 1)];
         switchyard::order::sort_by_key(&mut turns, |turn| (turn.0.0, 0));
-        let mut changes = vec![(Time::ZERO, Tone::judged(false, state[1]))];
+        let mut changes = vec![(Time::ZERO, StateStyle::judged(false, state[1]))];
         for (at, kind, holds) in turns {
             // A worker that comes back is held dead a little longer, which is no false alarm.
             let is_back = kind == 0 && !holds && state[1];
             state[kind] = holds;
-            changes.extend((!is_back).then(|| (at, Tone::judged(state[0], state[1]))));
+            changes.extend((!is_back).then(|| (at, StateStyle::judged(state[0], state[1]))));
         }
         Lane { name: worker.name.clone(), changes }
     };
     let lanes: Vec<_> = watch.drawn.iter().map(lane).collect();
-    let room = keyed(pen, canvas, canvas.say(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
+    let room = keyed(pen, canvas, canvas.translate(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
     let span =
         (start, if start > Time::ZERO || frame.view.until == Time::NEVER { frame.view.now } else { frame.view.until });
     draw(pen, canvas, ("verdicts", &lanes), span, room).time_axis(pen);

@@ -8,7 +8,7 @@ use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::ids::NodeId;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::view::Health;
 
 const MANY: &str = "version: 1
@@ -36,7 +36,7 @@ fn at(player: &mut Player, millis: u64) -> Frame {
 
 #[test]
 fn it_is_sound() {
-    assert_is_sound(Subject::Detector, &[MANY, ALONE, FLEET]);
+    assert_is_sound(PictureKind::Detector, &[MANY, ALONE, FLEET]);
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn units_serve_as_the_view_says() {
 #[test]
 fn each_knob_changes_the_result() {
     let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
-    for (key, scenario) in scenarios.filter(|(_, it)| Subject::of(it) == Subject::Detector) {
+    for (key, scenario) in scenarios.filter(|(_, it)| PictureKind::of(it) == PictureKind::Detector) {
         let result = |choice: &Choice| {
             let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);

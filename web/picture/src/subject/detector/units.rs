@@ -1,6 +1,6 @@
 //! A redundant service: its units in their zones, what each did lately, and what other numbers of spares would buy.
 
-use super::lanes::{self, Lane, Tone};
+use super::lanes::{self, Lane, StateStyle};
 use super::titled;
 use crate::frame::Frame;
 use crate::numbers::short;
@@ -8,20 +8,20 @@ use crate::subject::canvas::{item, touchable};
 use crate::subject::parts::{inside, label, name, small, width};
 use crate::subject::past;
 use crate::subject::plot::Scale;
-use crate::subject::{Canvas, Touch};
+use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::clock::{SECOND, Time};
 use switchyard::trace::{EventKind, Incident};
 use switchyard::view::{AvailabilityFigures, WorkerView};
 use switchyard::world::UnitState;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 pub const DAY: u64 = 86_400 * SECOND;
-const SERVING: Tone = Tone(Text::Serving, Ink::Good, false);
-const SPARE: Tone = Tone(Text::Spare, Ink::Line, false);
-const DOWN: Tone = Tone(Text::Crashed, Ink::Text, true);
-const UP: Tone = Tone(Text::DetectorUp, Ink::Good, false);
-const OUTAGE: Tone = Tone(Text::DetectorOutage, Ink::Bad, true);
+const SERVING: StateStyle = StateStyle(Text::Serving, Colour::Good, false);
+const SPARE: StateStyle = StateStyle(Text::Spare, Colour::Line, false);
+const DOWN: StateStyle = StateStyle(Text::Crashed, Colour::Text, true);
+const UP: StateStyle = StateStyle(Text::DetectorUp, Colour::Good, false);
+const OUTAGE: StateStyle = StateStyle(Text::DetectorOutage, Colour::Bad, true);
 
 pub struct Unit<'a> {
     pub worker: &'a WorkerView,
@@ -54,7 +54,7 @@ pub fn word(state: UnitState) -> Text {
 }
 
 /// The service above its units, with a line to each that serves.
-pub fn draw(pen: &mut Pen, canvas: &Canvas, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let (units, is_small) = (all(canvas.frame), area.height < 250.0);
     let is_up = canvas.frame.view.metrics.availability().is_some_and(|figures| figures.up);
     let (top, below) = area.split_top(if is_small { 38.0 } else { 56.0 }, if is_small { 18.0 } else { 44.0 });
@@ -63,33 +63,34 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, area: Area) {
     for (unit, tile) in tiles.iter().filter(|(it, _)| matches!(it.state, UnitState::Serving | UnitState::TakingOver)) {
         let (from, x) = ((service.middle().0, service.bottom()), tile.middle().0);
         let look = if unit.state == UnitState::Serving {
-            Look::line(Ink::Good, 2.5)
+            Style::line(Colour::Good, 2.5)
         } else {
-            Look::line(Ink::Term3, 2.0).dash("5 4")
+            Style::line(Colour::Term3, 2.0).dash("5 4")
         };
         pen.curve([from, (from.0, below.y), (x, from.1), (x, below.y)], look);
         pen.line([x, below.y, x, tile.y], look);
     }
     for (unit, area) in &tiles {
-        let draw = |pen: &mut Pen| {
-            touchable(pen, Touch::Worker(unit.worker.id), &unit.worker.name, |pen| tile(pen, canvas, unit, *area))
+        let draw = |pen: &mut SvgBuilder| {
+            touchable(pen, ClickAction::Worker(unit.worker.id), &unit.worker.name, |pen| tile(pen, canvas, unit, *area))
         };
         item(pen, &format!("unit-{}", unit.worker.id.0), (0.0, 0.0), draw);
     }
     let [count, needed] = serving(canvas.frame, &units);
-    let (ink, text) = if is_up { (Ink::Good, Text::DetectorServiceUp) } else { (Ink::Bad, Text::DetectorServiceDown) };
+    let (colour, text) =
+        if is_up { (Colour::Good, Text::DetectorServiceUp) } else { (Colour::Bad, Text::DetectorServiceDown) };
     let note = if tiles.len() < units.len() { Text::DetectorServingOf } else { Text::DetectorServing };
-    pen.rect(service, 10.0, Look::fill(if is_up { Ink::Panel } else { Ink::BadWash }).edge(ink, 2.0));
+    pen.rect(service, 10.0, Style::fill(if is_up { Colour::Panel } else { Colour::BadWash }).edge(colour, 2.0));
     let (upper, lower) =
         service.inset(0.0, if is_small { 2.0 } else { 7.0 }).split_top(if is_small { 17.0 } else { 22.0 }, 0.0);
     item(pen, "service", (0.0, 0.0), |pen| {
-        inside(pen, upper, Type { ink, ..name() }, &[canvas.say(text)]);
+        inside(pen, upper, TextStyle { colour, ..name() }, &[canvas.translate(text)]);
         inside(pen, lower, small(), &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])]);
     });
 }
 
 /// Draws the zones side by side; returns the place of each unit that has room.
-fn zones<'a>(pen: &mut Pen, canvas: &Canvas, units: &'a [Unit<'a>], area: Area) -> Vec<(&'a Unit<'a>, Area)> {
+fn zones<'a>(pen: &mut SvgBuilder, canvas: &Canvas, units: &'a [Unit<'a>], area: Area) -> Vec<(&'a Unit<'a>, Area)> {
     let mut zones: Vec<&str> = Vec::new();
     for unit in units {
         let is_new = !zones.contains(&unit.zone.as_str()) && zones.len() < (area.width / 92.0) as usize;
@@ -116,40 +117,51 @@ fn zones<'a>(pen: &mut Pen, canvas: &Canvas, units: &'a [Unit<'a>], area: Area) 
 }
 
 /// The boundary of a zone, if it has a name; returns the room within.
-fn zone_box(pen: &mut Pen, canvas: &Canvas, zone: &str, area: Area) -> Area {
+fn zone_box(pen: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Area {
     if zone.is_empty() {
         return area;
     }
-    pen.rect(area.inset(0.5, 0.5), 10.0, Look::fill(Ink::Line).thin(0.4).edge(Ink::Strong, 1.0));
+    pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Line).thin(0.4).edge(Colour::Strong, 1.0));
     let (inner, title) =
         (area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0), canvas.fill(Text::DetectorZone, &[zone]));
     label(pen, (area.middle().0, inner.bottom() - 1.0), small().bold().middle(), inner.width, &title);
     inner.split_top(inner.height - 16.0, 0.0).0
 }
 
-fn tile(pen: &mut Pen, canvas: &Canvas, unit: &Unit, area: Area) {
-    let (ink, look) = match unit.state {
-        UnitState::Serving => (Ink::Good, Look::fill(Ink::Panel).edge(Ink::Good, 2.0)),
-        UnitState::TakingOver => (Ink::Term3, Look::fill(Ink::Panel).edge(Ink::Term3, 2.0).dash("5 4")),
-        UnitState::Spare => (Ink::Soft, Look::fill(Ink::Stage).edge(Ink::Strong, 1.0).dash("4 3")),
-        _ => (Ink::Bad, Look::fill(Ink::BadWash).edge(Ink::Bad, 1.5)),
+fn tile(pen: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
+    let (colour, look) = match unit.state {
+        UnitState::Serving => (Colour::Good, Style::fill(Colour::Panel).edge(Colour::Good, 2.0)),
+        UnitState::TakingOver => (Colour::Term3, Style::fill(Colour::Panel).edge(Colour::Term3, 2.0).dash("5 4")),
+        UnitState::Spare => (Colour::Soft, Style::fill(Colour::Stage).edge(Colour::Strong, 1.0).dash("4 3")),
+        _ => (Colour::Bad, Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5)),
     };
     pen.rect(area.inset(1.0, 1.0), 8.0, look);
     // A rack of as many shelves as there is room for, whose lamps are lit while it serves.
     let shelves = (((area.height - 50.0) / 22.0) as u32).min(3);
     let (x, mut y) = (area.middle().0, area.middle().1 - (f64::from(shelves) * 22.0 + 32.0) / 2.0);
     for _ in 0..shelves {
-        pen.rect([x - 28.0, y, 56.0, 17.0], 3.0, Look::fill(ink).thin(0.12).edge(ink, 1.2));
-        pen.circle(x + 18.0, y + 8.5, 3.0, if ink == Ink::Good { Look::fill(ink) } else { Look::line(ink, 1.0) });
+        pen.rect([x - 28.0, y, 56.0, 17.0], 3.0, Style::fill(colour).thin(0.12).edge(colour, 1.2));
+        pen.circle(
+            x + 18.0,
+            y + 8.5,
+            3.0,
+            if colour == Colour::Good { Style::fill(colour) } else { Style::line(colour, 1.0) },
+        );
         y += 22.0;
     }
-    let bold = Type::new(if shelves > 0 { 15.0 } else { 13.0 }, Ink::Text).bold().middle();
+    let bold = TextStyle::new(if shelves > 0 { 15.0 } else { 13.0 }, Colour::Text).bold().middle();
     label(pen, (x, y + 14.0), bold, area.width - 6.0, &unit.worker.name);
-    label(pen, (x, y + 29.0), Type::new(12.0, ink).middle(), area.width - 4.0, canvas.say(word(unit.state)));
+    label(
+        pen,
+        (x, y + 29.0),
+        TextStyle::new(12.0, colour).middle(),
+        area.width - 4.0,
+        canvas.translate(word(unit.state)),
+    );
 }
 
 /// The service and its first units over a stretch in which a few dozen failures are to be expected.
-pub fn history(pen: &mut Pen, canvas: &Canvas, area: Area) {
+pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let (frame, units) = (canvas.frame, all(canvas.frame));
     let Some(redundancy) = frame.session().scenario().redundancy else { return };
     let standby = frame.view.metrics.resilience.as_ref().and_then(|view| view.policies.standby.as_ref());
@@ -158,7 +170,7 @@ pub fn history(pen: &mut Pen, canvas: &Canvas, area: Area) {
     let first =
         |(place, unit): (u32, &Unit)| lane(&unit.worker.name, if place < redundancy.needed { SERVING } else { idle });
     let mut lanes: Vec<_> =
-        [lane(canvas.say(Text::DetectorService), UP)].into_iter().chain((0..12).zip(&units).map(first)).collect();
+        [lane(canvas.translate(Text::DetectorService), UP)].into_iter().chain((0..12).zip(&units).map(first)).collect();
     let trace = frame.trace();
     for event in past::since(frame, &trace, Time::ZERO) {
         let (place, tone) = match event.kind {
@@ -177,17 +189,18 @@ pub fn history(pen: &mut Pen, canvas: &Canvas, area: Area) {
     let length = redundancy.mttf.0.saturating_mul((area.width / 130.0) as u64 + 1).min(frame.view.until.0);
     let from = Time(frame.view.now.0.saturating_sub(length)).max(past::horizon(frame, &trace));
     let span = (from, if from == Time::ZERO { Time(length) } else { frame.view.now });
-    let room = lanes::keyed(pen, canvas, canvas.say(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);
+    let room =
+        lanes::keyed(pen, canvas, canvas.translate(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);
     let scale = lanes::draw(pen, canvas, ("history", &lanes), span, room);
     if span.1.since(span.0).0 < 3 * DAY { scale.time_axis(pen) } else { day_axis(pen, canvas, scale) }
 }
 
-fn day_axis(pen: &mut Pen, canvas: &Canvas, scale: Scale) {
+fn day_axis(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let (area, (from, to)) = (scale.area, scale.span);
     let step = crate::ticks::top((to.since(from).0 / DAY) as f64 * 90.0 / area.width).max(1.0) as u64;
     for day in (from.0.div_ceil(step * DAY)..=to.0 / (step * DAY)).map(|count| count * step) {
         let (x, text) = (scale.x(Time(day * DAY)), canvas.fill(Text::DetectorDay, &[&day.to_string()]));
-        pen.line([x, area.bottom(), x, area.bottom() + 4.0], Look::line(Ink::Strong, 1.0));
+        pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
         if x + width(small(), &text) / 2.0 <= area.right() + 10.0 {
             pen.text(x, area.bottom() + 17.0, small().middle(), &text);
         }
@@ -195,18 +208,19 @@ fn day_axis(pen: &mut Pen, canvas: &Canvas, scale: Scale) {
 }
 
 /// A bar of nines for each number of spares, the present one solid.
-pub fn options(pen: &mut Pen, canvas: &Canvas, figures: &AvailabilityFigures, area: Area) {
-    let room = titled(pen, area, canvas.say(Text::DetectorOptions));
+pub fn options(pen: &mut SvgBuilder, canvas: &Canvas, figures: &AvailabilityFigures, area: Area) {
+    let room = titled(pen, area, canvas.translate(Text::DetectorOptions));
     let most = figures.options.iter().map(|option| option.nines).fold(1.0, f64::max);
     let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
     let own = all(canvas.frame).len().saturating_sub(needed as usize);
     for (place, option) in figures.options.iter().enumerate() {
         let (row, is_own) = (room.cell(place, [1, figures.options.len()], 0.0), option.spares as usize == own);
-        let (y, kind) = (row.middle().1 + 4.0, if is_own { Type::new(12.0, Ink::Text).bold() } else { small() });
+        let (y, kind) =
+            (row.middle().1 + 4.0, if is_own { TextStyle::new(12.0, Colour::Text).bold() } else { small() });
         let spares = canvas.lang.count(option.spares.into(), Text::DetectorOneSpare, Text::DetectorManySpares);
         label(pen, (row.x, y), kind, 70.0, &spares);
         let bar = Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / most, 20.0);
-        pen.rect(bar, 3.0, Look::fill(Ink::Accent).thin(if is_own { 1.0 } else { 0.25 }));
+        pen.rect(bar, 3.0, Style::fill(Colour::Accent).thin(if is_own { 1.0 } else { 0.25 }));
         let values = [short(option.nines, 1), short(option.downtime, u32::from(option.downtime < 100.0))];
         let text = canvas.fill(Text::DetectorOption, &[&values[0], &values[1]]);
         label(pen, (bar.right() + 8.0, y), kind, row.right() - bar.right() - 8.0, &text);

@@ -1,6 +1,6 @@
 //! The captions and the descriptions of detectors and of redundant services.
 
-use super::lanes::Tone;
+use super::lanes::StateStyle;
 use super::units::{self, DAY};
 use super::watch::{Method, Watch, is_down};
 use crate::frame::Frame;
@@ -9,7 +9,7 @@ use crate::subject::past;
 use crate::subject::requests::words::brief;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::sentence;
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use switchyard::clock::{Duration, Time};
 use switchyard::detect::Opinion;
 use switchyard::detect::swim::Status;
@@ -17,17 +17,17 @@ use switchyard::trace::{Event, EventKind, Incident};
 use switchyard::view::{AvailabilityFigures, DetectorFigures};
 use switchyard::world::UnitState;
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
     let story = match (metrics.availability(), Watch::of(frame).zip(metrics.detector())) {
         (Some(figures), _) => of_service(frame, lang, figures),
         (None, Some((watch, figures))) if frame.view.over => result(frame, lang, &watch, figures),
         (None, Some((watch, figures))) => of_detector(frame, lang, &watch, figures),
-        (None, None) => Story { said: lang.say(Text::DetectorNoWorkers).to_owned(), more: String::new() },
+        (None, None) => StageCaption { said: lang.translate(Text::DetectorNoWorkers).to_owned(), more: String::new() },
     };
     let unfinished = frame.view.over.then(|| past::world(frame).progress().unfinished).flatten();
     match unfinished.filter(|it| it.stuck > 0) {
-        Some(stuck) => Story { more: unfinished_sentence(lang, &stuck), ..story },
+        Some(stuck) => StageCaption { more: unfinished_sentence(lang, &stuck), ..story },
         None => story,
     }
 }
@@ -37,7 +37,7 @@ fn rounded(span: Duration) -> String {
     length(if span.0 < 100_000 { span } else { Duration(span.0 - span.0 % 100_000) })
 }
 
-fn result(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> Story {
+fn result(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> StageCaption {
     let [detected, wrong] = [figures.detected, figures.false_alarms].map(|count| count.to_string());
     let text =
         [Text::DetectorResultNone, Text::DetectorResultOne, Text::DetectorResult][figures.detected.min(2) as usize];
@@ -47,7 +47,7 @@ fn result(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -
         0 => lang.fill(Text::DetectorCost, &[&short(figures.messages, 1)]),
         count => lang.fill(Text::DetectorMissed, &[&count.to_string()]),
     };
-    Story { said, more }
+    StageCaption { said, more }
 }
 
 /// What the monitor and the other workers that are up think of the worker in question.
@@ -72,41 +72,43 @@ fn beliefs(frame: &Frame, lang: Lang, watch: &Watch) -> String {
         Method::Heartbeats => {
             let heard = world.silences(watch.focus.id).last().map(|silence| silence[0].0);
             let Some((heard, deadline)) = heard.zip(world.heartbeat_deadline(watch.focus.id)) else {
-                return lang.say(Text::DetectorNoMonitor).to_owned();
+                return lang.translate(Text::DetectorNoMonitor).to_owned();
             };
             lang.fill(Text::DetectorSaySilent, &[&name, &rounded(now.since(heard)), &length(deadline.since(heard))])
         }
     }
 }
 
-fn of_detector(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> Story {
+fn of_detector(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> StageCaption {
     let (now, name, beliefs) = (frame.view.now, brief(&watch.focus.name), beliefs(frame, lang, watch));
     let so_far = lang.fill(Text::DetectorSaySoFar, &[&figures.false_alarms.to_string()]);
     let (fault, lately) = (watch.fault().filter(|fault| fault.to.is_none()), watch.before(now, 2));
     let is_news = |at: Time| at >= lately && fault.is_none_or(|fault| at > fault.from);
     if let Some(wrong) = watch.verdicts.last().filter(|it| it.failed.is_none() && is_news(it.from)) {
         let values = [brief(&frame.node_name(wrong.node)), length(wrong.silence)];
-        return Story { said: lang.fill(Text::DetectorSayFalse, &[&values[0], &values[1]]), more: so_far };
+        return StageCaption { said: lang.fill(Text::DetectorSayFalse, &[&values[0], &values[1]]), more: so_far };
     }
     let verdict = watch.verdict().filter(|it| it.to.is_none()).and_then(|it| Some(it.from.since(it.failed?)));
     match (fault, verdict) {
         (Some(_), Some(after)) => {
-            Story { said: lang.fill(Text::DetectorSayDead, &[&name, &length(after)]), more: beliefs }
+            StageCaption { said: lang.fill(Text::DetectorSayDead, &[&name, &length(after)]), more: beliefs }
         }
         (Some(fault), None) if !watch.focus.suspected => {
-            let said =
-                lang.fill(Text::DetectorSayUndetected, &[&name, lang.say(fault.kind), &rounded(now.since(fault.from))]);
-            Story { said, more: beliefs }
+            let said = lang.fill(
+                Text::DetectorSayUndetected,
+                &[&name, lang.translate(fault.kind), &rounded(now.since(fault.from))],
+            );
+            StageCaption { said, more: beliefs }
         }
-        _ => Story { said: beliefs, more: so_far },
+        _ => StageCaption { said: beliefs, more: so_far },
     }
 }
 
-fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Story {
+fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> StageCaption {
     let [measured, formula] = [figures.measured, figures.formula].map(|share| decimal(share * 100.0, 3));
     if frame.view.over {
         let said = lang.fill(Text::DetectorServiceResult, &[&measured, &figures.outages.to_string()]);
-        return Story {
+        return StageCaption {
             said,
             more: lang.fill(Text::DetectorServiceCosts, &[&formula, &seconds(figures.mttr), &seconds(figures.rpo)]),
         };
@@ -134,11 +136,11 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Story
             if ago.0 < 3 * DAY { length(ago) } else { lang.fill(Text::DetectorDays, &[&(ago.0 / DAY).to_string()]) };
         lang.fill(Text::DetectorSayAgo, &[&ago, &sentence(frame, lang, &event)])
     });
-    Story { said, more: more.unwrap_or_default() }
+    StageCaption { said, more: more.unwrap_or_default() }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let about = |name: &str, state: Text| lang.fill(Text::RequestsTellState, &[name, lang.say(state)]);
+    let about = |name: &str, state: Text| lang.fill(Text::RequestsTellState, &[name, lang.translate(state)]);
     let mut sentences = vec![caption(frame, lang).said];
     if frame.view.metrics.availability().is_some() {
         sentences
@@ -147,7 +149,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         let how =
             [Text::DetectorTellHeartbeats, Text::DetectorTellSwim, Text::DetectorTellGossip][watch.method as usize];
         sentences.extend([lang.fill(how, &[&length(watch.period)]), beliefs(frame, lang, &watch)]);
-        sentences.extend(watch.drawn.iter().map(|it| about(&it.name, Tone::judged(is_down(it), it.suspected).0)));
+        sentences.extend(watch.drawn.iter().map(|it| about(&it.name, StateStyle::judged(is_down(it), it.suspected).0)));
     }
     sentences
 }

@@ -2,14 +2,14 @@
 
 use super::model::Model;
 use super::tile::{State, titled};
-use crate::subject::canvas::{Touch, item, touchable};
+use crate::subject::canvas::{ClickAction, item, touchable};
 use crate::subject::lanes::{listed, time};
 use crate::subject::parts::{inside, small};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::TaskId;
 use switchyard::order::sort_by_key;
-use switchyard_diagram::svg::{Area, Ink, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 /// The most columns, and the most of them that can be touched.
 const COLUMNS_MAX: usize = 64;
@@ -23,10 +23,10 @@ struct Column {
     state: State,
 }
 
-pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (lang, columns) = (model.lang, columns(model));
     let title = lang.fill(Text::JobBag, &[&model.done.to_string(), &model.total.to_string()]);
-    let area = titled(pen, area, &title, (lang.say(Text::JobBagLegend), Ink::Soft));
+    let area = titled(pen, area, &title, (lang.translate(Text::JobBagLegend), Colour::Soft));
     let bags: Vec<_> = columns.chunk_by(|a, b| a.arrival == b.arrival).collect();
     let gap = if bags.len() <= 8 { 0.02 * area.width } else { 0.0 };
     let pitch = ((area.width - gap * (bags.len() as f64 - 1.0)) / columns.len().max(1) as f64).max(0.0);
@@ -39,16 +39,19 @@ pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
         for column in bag {
             let high = ((floor - area.y) * column.work.0 as f64 / longest).max(4.0);
             let own = Area::new(x, floor - high, pitch, high).inset((0.1 * pitch).max(0.5), 0.0);
-            let draw = |pen: &mut Pen| {
-                let ink =
-                    column.state.draw(pen, own, if column.work >= model.long { Ink::Class1 } else { Ink::Accent });
+            let draw = |pen: &mut SvgBuilder| {
+                let colour = column.state.draw(
+                    pen,
+                    own,
+                    if column.work >= model.long { Colour::Class1 } else { Colour::Accent },
+                );
                 let work = time(column.work);
-                inside(pen, own, Type::new(12.0, ink).bold(), &[&format!("{} · {work}", column.name), &work]);
+                inside(pen, own, TextStyle::new(12.0, colour).bold(), &[&format!("{} · {work}", column.name), &work]);
             };
             match column.task {
                 Some(task) => item(pen, &format!("tile-{:?}-{}", column.state, task.0), (0.0, 0.0), |pen| {
                     if columns.len() <= TOUCHED_MAX {
-                        touchable(pen, Touch::Task(task), &column.name, draw)
+                        touchable(pen, ClickAction::Task(task), &column.name, draw)
                     } else {
                         draw(pen)
                     }

@@ -2,7 +2,7 @@
 
 use super::model::{Model, Runner, Shape};
 use super::race;
-use super::tile::stage_ink;
+use super::tile::stage_colour;
 use crate::numbers::short;
 use crate::subject::canvas::{Canvas, item};
 use crate::subject::lanes::{Bars, Past, caption_bar, figure_line, round_times, seconds, time, time_labels};
@@ -10,8 +10,8 @@ use crate::subject::parts::{card, figure, heading, inside, label, small, width};
 use crate::subject::plot::Scale;
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
-use switchyard::view::{Health, Outcome, Span, Stretch, WorkerView};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const BARS_MAX: usize = 280;
 /// The most lanes of one node and of all, and the least height of one.
@@ -22,7 +22,7 @@ const LANE_MIN: f64 = 3.5;
 const SIDE: f64 = 260.0;
 const RACE: f64 = 68.0;
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(pen, area);
     let inner = with_figures(pen, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
     let (workers, body) = (&canvas.frame.view.workers, inner.split_top(inner.height - 18.0, 0.0).0);
@@ -42,9 +42,9 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
     };
     for (node, (worker, name)) in shown.iter().zip(&names).enumerate() {
         let [top, bottom] = [tops[node], tops[node + 1]].map(|lane| body.y + pitch * lane as f64);
-        pen.line([body.x, bottom, body.right(), bottom], Look::line(Ink::Line, 1.0));
-        let ink = if matches!(worker.health, Health::Up) { Ink::Soft } else { Ink::Bad };
-        let kind = Type::new((bottom - top).clamp(11.0, 13.0), ink).bold();
+        pen.line([body.x, bottom, body.right(), bottom], Style::line(Colour::Line, 1.0));
+        let colour = if matches!(worker.health, Health::Up) { Colour::Soft } else { Colour::Bad };
+        let kind = TextStyle::new((bottom - top).clamp(11.0, 13.0), colour).bold();
         label(
             pen,
             (body.x, (top + bottom) / 2.0 + 4.0),
@@ -54,7 +54,7 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
         );
     }
     bars(pen, model, &past, scale, lane);
-    pen.line([scale.x(past.now), body.y - 3.0, scale.x(past.now), body.bottom()], Look::line(Ink::Accent, 1.5));
+    pen.line([scale.x(past.now), body.y - 3.0, scale.x(past.now), body.bottom()], Style::line(Colour::Accent, 1.5));
     time_labels(pen, scale, body.bottom(), past.now, &round_times(scale));
 }
 
@@ -91,12 +91,12 @@ fn horizon(model: &Model) -> Time {
 }
 
 /// Draws the figure and the races; returns the room that is left.
-fn with_figures(pen: &mut Pen, model: &Model, area: Area) -> Area {
+fn with_figures(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
     let (lang, view) = (model.lang, &model.frame.view);
     let [idle, all] = model.idle();
     let (name, value) = match view.over && model.done == model.total {
-        true => (lang.say(Text::JobMakespan), seconds(view.metrics.makespan)),
-        false => (lang.say(Text::JobIdle), format!("{idle} / {all}")),
+        true => (lang.translate(Text::JobMakespan), seconds(view.metrics.makespan)),
+        false => (lang.translate(Text::JobIdle), format!("{idle} / {all}")),
     };
     let is_batch = matches!(model.shape, Shape::Stages(_));
     if area.width < 800.0 || is_batch && area.height < 108.0 + RACE {
@@ -111,15 +111,15 @@ fn with_figures(pen: &mut Pen, model: &Model, area: Area) -> Area {
         match model.races.first() {
             Some(first) => race::draw(pen, model, first, below),
             None => {
-                item(pen, "figure", (0.0, 0.0), |pen| figure_line(pen, below, Ink::Text, [name, &value]));
+                item(pen, "figure", (0.0, 0.0), |pen| figure_line(pen, below, Colour::Text, [name, &value]));
                 notes(pen, model, below.split_top(18.0, 0.0).1);
             }
         }
         return rest;
     }
     let (rest, side) = area.split_left(area.width - 24.0 - if is_batch { SIDE } else { 190.0 }, 24.0);
-    pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Look::line(Ink::Line, 1.0));
-    item(pen, "figure", (0.0, 0.0), |pen| figure(pen, side, Ink::Text, [name, &value, ""]));
+    pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
+    item(pen, "figure", (0.0, 0.0), |pen| figure(pen, side, Colour::Text, [name, &value, ""]));
     let mut below = side.split_top(62.0, 0.0).1;
     below = below.split_top(notes(pen, model, below), 12.0).1;
     let count = model.races.len().min(((below.height + 12.0) / (RACE + 12.0)) as usize);
@@ -131,14 +131,14 @@ fn with_figures(pen: &mut Pen, model: &Model, area: Area) -> Area {
 }
 
 /// Further figures and what the bars mean, a line each as far as they fit; returns their height.
-fn notes(pen: &mut Pen, model: &Model, area: Area) -> f64 {
+fn notes(pen: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
     let (lang, metrics) = (model.lang, &model.frame.view.metrics);
     let lines = match model.shape {
         Shape::Stages(batch) => [
             lang.fill(Text::JobCopiesWon, &[&batch.copies_won.to_string(), &batch.copies.to_string()]),
             lang.fill(Text::JobWasted, &[&seconds(batch.wasted)]),
         ],
-        Shape::Graph(_) => [Text::JobLegendCritical, Text::JobLegendFetch].map(|text| lang.say(text).to_owned()),
+        Shape::Graph(_) => [Text::JobLegendCritical, Text::JobLegendFetch].map(|text| lang.translate(text).to_owned()),
         Shape::Bag => [
             lang.fill(Text::JobMeanTurnaround, &[&seconds(metrics.all.turnaround.mean)]),
             lang.fill(Text::JobLongestTurnaround, &[&seconds(metrics.all.turnaround.max)]),
@@ -151,71 +151,76 @@ fn notes(pen: &mut Pen, model: &Model, area: Area) -> f64 {
     17.0 * count as f64
 }
 
-fn bars(pen: &mut Pen, model: &Model, past: &Past, scale: Scale, lane: impl Fn(usize, usize) -> Area) {
+fn bars(pen: &mut SvgBuilder, model: &Model, past: &Past, scale: Scale, lane: impl Fn(usize, usize) -> Area) {
     let (session, mut bars, mut taken) = (model.frame.session(), Bars::default(), Vec::<Area>::new());
-    for bar in past.bars.iter().filter(|bar| bar.stretch == Stretch::Run) {
+    for bar in past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
         let lane = lane(bar.node.index(), bar.lane.into());
         let Some(whole) = past.area(scale, bar, lane) else { continue };
         let fetch = scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - whole.x;
         let (fetching, area) = whole.split_left(fetch.min(whole.width), 0.0);
-        let ((ink, texts), is_open) = (style(model, bar), bar.end.is_none());
+        let ((colour, texts), is_open) = (style(model, bar), bar.end.is_none());
         let is_wasted = bar.outcome == Outcome::Lost
             || bar.outcome == Outcome::Preempted && session.world().job_task(bar.task).is_some();
         if fetching.width > 0.0 {
-            pen.hatch(fetching, 5.0, Look::line(ink, 1.0).pale(0.7));
+            pen.hatch(fetching, 5.0, Style::line(colour, 1.0).pale(0.7));
         }
-        bars.add(pen, area, Look::fill(ink).thin(if is_open { 1.0 } else { 0.28 }));
+        bars.add(pen, area, Style::fill(colour).thin(if is_open { 1.0 } else { 0.28 }));
         if is_wasted {
-            pen.hatch(area, 7.0, Look::line(ink, 1.0).pale(0.45));
+            pen.hatch(area, 7.0, Style::line(colour, 1.0).pale(0.45));
         }
         // Tasks that need less than a processor share a lane: only one of them is named.
         if taken.iter().any(|other| other.meets(whole.inset(0.5, 0.5))) {
             continue;
         }
         taken.push(whole);
-        caption_bar(pen, area, if is_open { Ink::OnClass } else { Ink::Text }, &texts.each_ref().map(String::as_str));
+        caption_bar(
+            pen,
+            area,
+            if is_open { Colour::OnClass } else { Colour::Text },
+            &texts.each_ref().map(String::as_str),
+        );
         if let Some(end) = session.world().projected_end(bar.node, bar.task).filter(|_| is_open) {
             let ahead = Area { x: whole.right(), width: scale.x(end) - whole.right(), ..lane };
-            pen.rect(ahead.inset(0.0, 0.5), 2.0, Look::fill(ink).thin(0.07).edge(ink, 1.0).dash("4 3"));
-            forecast(pen, model, bar, ahead, ink);
+            pen.rect(ahead.inset(0.0, 0.5), 2.0, Style::fill(colour).thin(0.07).edge(colour, 1.0).dash("4 3"));
+            forecast(pen, model, bar, ahead, colour);
         }
     }
     bars.finish(pen);
 }
 
 /// The colour of a bar, and what may be written on it.
-fn style(model: &Model, bar: &Span) -> (Ink, [String; 2]) {
+fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
     let session = model.frame.session();
     let name = session.task_name(bar.task);
     if let Some(member) = session.world().job_task(bar.task) {
         let is_raced = model.races.iter().any(|race| race.original.task.id == bar.task);
         return match member.slowdown() {
             _ if member.is_copy() => (
-                Ink::Good,
+                Colour::Good,
                 [
                     model.lang.fill(Text::JobCopyOf, &[name.trim_end_matches('\'')]),
-                    model.lang.say(Text::JobCopy).to_owned(),
+                    model.lang.translate(Text::JobCopy).to_owned(),
                 ],
             ),
             times if times > 1.0 => {
-                (Ink::Bad, [model.lang.fill(Text::JobTimesSlower, &[&name, &short(times, 1)]), name])
+                (Colour::Bad, [model.lang.fill(Text::JobTimesSlower, &[&name, &short(times, 1)]), name])
             }
-            _ if is_raced => (Ink::Bad, [name, String::new()]),
-            _ => (stage_ink(bar.class), Default::default()),
+            _ if is_raced => (Colour::Bad, [name, String::new()]),
+            _ => (stage_colour(bar.class), Default::default()),
         };
     }
     if let Some(vertex) = model.vertex(bar.task) {
         let cut = crate::layout::layers::fitted(&name, 3);
-        return (if vertex.critical { Ink::Bad } else { Ink::Accent }, [name, cut]);
+        return (if vertex.critical { Colour::Bad } else { Colour::Accent }, [name, cut]);
     }
     let work = session.task(bar.task).map(|detail| detail.task.work).unwrap_or_default();
-    (if work >= model.long { Ink::Class1 } else { Ink::Accent }, [format!("{name} · {}", time(work)), time(work)])
+    (if work >= model.long { Colour::Class1 } else { Colour::Accent }, [format!("{name} · {}", time(work)), time(work)])
 }
 
 /// When a task of a race will end, on the part of its bar that is still to come.
-fn forecast(pen: &mut Pen, model: &Model, bar: &Span, ahead: Area, ink: Ink) {
+fn forecast(pen: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
     let mut runners = model.races.iter().flat_map(|race| [Some(race.original), race.copy]).flatten();
     let Some(Runner { end, .. }) = runners.find(|runner| runner.task.id == bar.task) else { return };
     let end = time(end.since(Time::ZERO));
-    inside(pen, ahead, Type::new(11.0, ink).bold(), &[&model.lang.fill(Text::JobWouldEnd, &[&end]), &end]);
+    inside(pen, ahead, TextStyle::new(11.0, colour).bold(), &[&model.lang.fill(Text::JobWouldEnd, &[&end]), &end]);
 }

@@ -3,11 +3,11 @@
 use super::model::{Model, Vertex};
 use super::tile::{State, titled};
 use crate::layout::layers::{Item, Layers, Sizes};
-use crate::subject::canvas::{Touch, item, touchable};
+use crate::subject::canvas::{ClickAction, item, touchable};
 use crate::subject::lanes::{caption_bar, time};
 use crate::subject::parts::inside;
 use crate::text::Text;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most boxes, edges and lanes of edges together; and the most boxes that can be touched.
 const PARTS_MAX: usize = 400;
@@ -16,10 +16,10 @@ const TOUCHED_MAX: usize = 24;
 const MARGINS: f64 = 16.0;
 const LANE: u32 = 6;
 
-pub fn draw(pen: &mut Pen, model: &Model, vertices: &[Vertex], area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area) {
     let critical = model.lang.fill(Text::JobCritical, &[&time(Model::critical_work(vertices))]);
     let done = model.lang.fill(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
-    let area = titled(pen, area, &done, (&critical, Ink::Bad));
+    let area = titled(pen, area, &done, (&critical, Colour::Bad));
     let Some((layers, cell)) = laid_out(vertices, area) else { return levels(pen, vertices, area) };
     let (x, y) = (area.middle().0 - f64::from(layers.width) / 2.0, area.middle().1 - f64::from(layers.height) / 2.0);
     pen.moved(x, y, 1.0, |pen| {
@@ -27,15 +27,18 @@ pub fn draw(pen: &mut Pen, model: &Model, vertices: &[Vertex], area: Area) {
             let on_path = vertices[line.to].0.after.iter().map(|it| *it as usize).filter(|it| vertices[*it].0.critical);
             let is_critical =
                 vertices[line.to].0.critical && on_path.max_by_key(|it| vertices[*it].0.level) == Some(line.from);
-            let look = if is_critical { Look::line(Ink::Bad, 2.5) } else { Look::line(Ink::Link, 1.0) };
+            let look = if is_critical { Style::line(Colour::Bad, 2.5) } else { Style::line(Colour::Link, 1.0) };
             pen.path(&line.path, if state(&vertices[line.from]) == State::Done { look } else { look.dash("5 3") });
         }
         for (place, vertex) in vertices.iter().enumerate() {
             let corner = layers.place(place).unwrap_or_default();
             item(pen, &format!("vertex-{place}"), (corner.x.into(), corner.y.into()), |pen| {
-                let told = model.lang.fill(Text::GraphLabel, &[&vertex.0.name, model.lang.say(state(vertex).text())]);
+                let told =
+                    model.lang.fill(Text::GraphLabel, &[&vertex.0.name, model.lang.translate(state(vertex).text())]);
                 match vertex.1.task.filter(|_| vertices.len() <= TOUCHED_MAX) {
-                    Some(task) => touchable(pen, Touch::Task(task), &told, |pen| task_box(pen, model, vertex, cell)),
+                    Some(task) => {
+                        touchable(pen, ClickAction::Task(task), &told, |pen| task_box(pen, model, vertex, cell))
+                    }
                     None => task_box(pen, model, vertex, cell),
                 }
             });
@@ -76,25 +79,25 @@ fn laid_out(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     (wide >= 14.0 && cell.height >= 8.0).then(|| (Layers::of(&items, sizes), cell))
 }
 
-fn task_box(pen: &mut Pen, model: &Model, vertex: &Vertex, area: Area) {
+fn task_box(pen: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
     let (state, (task, progress)) = (state(vertex), vertex);
-    let ink = state.draw(pen, area, if task.critical { Ink::Bad } else { Ink::Accent });
+    let colour = state.draw(pen, area, if task.critical { Colour::Bad } else { Colour::Accent });
     let name = Font::bold(14.0).cut(&task.name, area.width - 4.0);
     let marked = if state == State::Done { format!("✓ {name}") } else { name.clone() };
     if area.height < 32.0 {
         let whole = format!("{marked} · {}", time(task.work));
         let texts = [&whole, &marked, &task.name, &name].map(String::as_str);
-        return inside(pen, area, Type::new(if area.width < 100.0 { 11.0 } else { 12.0 }, ink).bold(), &texts);
+        return inside(pen, area, TextStyle::new(if area.width < 100.0 { 11.0 } else { 12.0 }, colour).bold(), &texts);
     }
     let (above, below) = area.inset(0.0, (area.height - 32.0) / 2.0).split_top(17.0, 0.0);
-    caption_bar(pen, above, ink, &[&marked, &name]);
+    caption_bar(pen, above, colour, &[&marked, &name]);
     let (work, node) = (time(task.work), progress.node.map(|node| model.frame.node_name(node)));
-    let node = node.unwrap_or_else(|| model.lang.say(state.text()).to_owned());
-    inside(pen, below, Type::new(12.0, ink), &[&format!("{work} · {node}"), &work]);
+    let node = node.unwrap_or_else(|| model.lang.translate(state.text()).to_owned());
+    inside(pen, below, TextStyle::new(12.0, colour), &[&format!("{work} · {node}"), &work]);
 }
 
 /// A column for each level, or for several, as high as it has tasks: those that are done below those that run.
-fn levels(pen: &mut Pen, vertices: &[Vertex], area: Area) {
+fn levels(pen: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     let count = vertices.iter().map(|(vertex, _)| vertex.level as usize + 1).max().unwrap_or(1);
     let columns = count.min((area.width / 12.0) as usize).max(1);
     let mut counts = vec![[0_usize; 3]; columns];
@@ -108,8 +111,8 @@ fn levels(pen: &mut Pen, vertices: &[Vertex], area: Area) {
         for (tasks, state) in parts.iter().zip([State::Done, State::Running, State::Held]).filter(|it| *it.0 > 0) {
             let height = area.height * *tasks as f64 / most as f64;
             y -= height;
-            let ink = state.draw(pen, Area { y, height, ..cell }, Ink::Accent);
-            inside(pen, Area { y, height, ..cell }, Type::new(12.0, ink), &[&tasks.to_string()]);
+            let colour = state.draw(pen, Area { y, height, ..cell }, Colour::Accent);
+            inside(pen, Area { y, height, ..cell }, TextStyle::new(12.0, colour), &[&tasks.to_string()]);
         }
     }
 }

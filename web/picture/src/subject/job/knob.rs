@@ -11,10 +11,10 @@ use switchyard::scenario::{Binding, Scenario};
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     // Speculation needs an end of the run.
     if let Some(batch) = scenario.batch.as_ref().filter(|_| scenario.until.is_some()) {
-        let said = |key: &str| lang.say(if key == "true" { Text::JobKnobSpeculate } else { Text::JobKnobNever });
+        let said = |key: &str| lang.translate(if key == "true" { Text::JobKnobSpeculate } else { Text::JobKnobNever });
         let choice = |key: &str| Choice::new(said(key), "batch.speculate", key);
         return Some(Knob::among(
-            lang.say(Text::JobKnobCopies),
+            lang.translate(Text::JobKnobCopies),
             &batch.speculate.to_string(),
             &["false", "true"],
             choice,

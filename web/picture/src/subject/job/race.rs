@@ -7,34 +7,41 @@ use crate::subject::canvas::item;
 use crate::subject::lanes::caption_bar;
 use crate::subject::parts::{heading, label};
 use crate::text::Text;
-use switchyard_diagram::svg::{Area, Ink, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 /// Draws into an area of at least 34 pixels in height; from 54 on, under a title.
-pub fn draw(pen: &mut Pen, model: &Model, race: &Race, mut area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, race: &Race, mut area: Area) {
     let lang = model.lang;
     if area.height >= 54.0 {
         let title = lang
             .fill(if race.copy.is_some() { Text::JobRace } else { Text::JobStraggler }, &[&race.original.task.name]);
-        label(pen, (area.x, area.y + 12.0), Type { ink: Ink::Text, ..heading() }, area.width, &title);
+        label(pen, (area.x, area.y + 12.0), TextStyle { colour: Colour::Text, ..heading() }, area.width, &title);
         area = area.split_top(19.0, 0.0).1;
     }
-    let sides = [(Some(race.original), Text::JobOriginalOn, Ink::Bad), (race.copy, Text::JobCopyOn, Ink::Good)];
-    for (place, (runner, text, ink)) in sides.into_iter().enumerate() {
+    let sides = [(Some(race.original), Text::JobOriginalOn, Colour::Bad), (race.copy, Text::JobCopyOn, Colour::Good)];
+    for (place, (runner, text, colour)) in sides.into_iter().enumerate() {
         let (left, bar) = area.cell(place, [1, 2], 4.0).split_left(108.0, 4.0);
         let at = (left.x, left.middle().1 + 4.0);
         let Some(runner @ Runner { node, .. }) = runner else {
-            label(pen, at, Type::new(12.0, Ink::Soft), area.width, lang.say(Text::JobNoCopy));
+            label(pen, at, TextStyle::new(12.0, Colour::Soft), area.width, lang.translate(Text::JobNoCopy));
             continue;
         };
-        label(pen, at, Type::new(12.0, ink).bold(), left.width, &lang.fill(text, &[&model.frame.node_name(node)]));
+        label(
+            pen,
+            at,
+            TextStyle::new(12.0, colour).bold(),
+            left.width,
+            &lang.fill(text, &[&model.frame.node_name(node)]),
+        );
         item(pen, &format!("runner-{}", runner.task.id.0), (0.0, 0.0), |pen| {
-            let (filled, text) = (meter(pen, bar, ink, runner.progress()), format!("{} %", percent(runner.progress())));
-            let (on, ink) = if runner.progress() >= 0.5 {
-                (filled, Ink::OnClass)
+            let (filled, text) =
+                (meter(pen, bar, colour, runner.progress()), format!("{} %", percent(runner.progress())));
+            let (on, colour) = if runner.progress() >= 0.5 {
+                (filled, Colour::OnClass)
             } else {
-                (bar.split_left(filled.width, 0.0).1, Ink::Text)
+                (bar.split_left(filled.width, 0.0).1, Colour::Text)
             };
-            caption_bar(pen, on, ink, &[&text]);
+            caption_bar(pen, on, colour, &[&text]);
         });
     }
 }

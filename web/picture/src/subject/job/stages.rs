@@ -1,18 +1,18 @@
 //! The stages of batch jobs: a tile for each task and a barrier between stages, or a bar for each stage.
 
 use super::model::Model;
-use super::tile::{State, meter, stage_ink, titled};
-use crate::subject::canvas::{Touch, item, touchable};
+use super::tile::{State, meter, stage_colour, titled};
+use crate::subject::canvas::{ClickAction, item, touchable};
 use crate::subject::lanes::brief;
 use crate::subject::parts::{heading, inside, label, name, small, width};
 use crate::text::{Text, class_name};
 use switchyard::view::{BatchJobView, BatchStageView, BatchStatus, BatchView};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The most tasks of a stage that have a tile each.
 const TILES_MAX: u32 = 128;
 
-pub fn draw(pen: &mut Pen, model: &Model, batch: &BatchView, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
     let has_tiles = |job: &BatchJobView| job.stages.len() <= 3 && job.stages.iter().all(|it| it.tasks <= TILES_MAX);
     match &batch.jobs[..] {
         [job] if has_tiles(job) && area.width >= 600.0 => flow(pen, model, job, area),
@@ -36,7 +36,7 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
 }
 
 /// Stages from left to right, each with the barrier that waits for all its tasks.
-fn flow(pen: &mut Pen, model: &Model, job: &BatchJobView, area: Area) {
+fn flow(pen: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
     let (count, mut rest) = (job.stages.len(), area);
     let (link, wide) = (0.035 * area.width, (0.1 * area.width).max(78.0));
     let room = area.width + link - (wide + 2.0 * link) * count as f64;
@@ -49,17 +49,17 @@ fn flow(pen: &mut Pen, model: &Model, job: &BatchJobView, area: Area) {
             let edge = grid.cell(row, [1, 4], 0.0).middle().1;
             let mut fan = |from: f64, to: f64| {
                 let bend = (from + to) / 2.0;
-                pen.curve([(from, edge), (bend, edge), (bend, y), (to, y)], Look::line(Ink::Link, 1.0).pale(0.7));
+                pen.curve([(from, edge), (bend, edge), (bend, y), (to, y)], Style::line(Colour::Link, 1.0).pale(0.7));
             };
             fan(own.right() + 2.0, barrier.x);
             if place > 0 {
                 fan(own.x - 2.0, own.x - link);
             }
         }
-        let ink = if is_done { State::Done } else { State::Held }.draw(
+        let colour = if is_done { State::Done } else { State::Held }.draw(
             pen,
             barrier,
-            if is_done { Ink::Good } else { Ink::Text },
+            if is_done { Colour::Good } else { Colour::Text },
         );
         let (above, below) = barrier.inset(0.0, 9.0).split_top(20.0, 0.0);
         let has_output = model.frame.session().scenario().batch.iter().any(|it| it.jobs[0].stages[place].output > 0.0);
@@ -70,7 +70,7 @@ fn flow(pen: &mut Pen, model: &Model, job: &BatchJobView, area: Area) {
         } else {
             Text::JobBarrier
         };
-        inside(pen, above, Type { ink, ..name() }, &[model.lang.say(title)]);
+        inside(pen, above, TextStyle { colour, ..name() }, &[model.lang.translate(title)]);
         let needs = model.lang.fill(Text::JobNeedsAll, &[&stage.tasks.to_string()]);
         inside(pen, below, small(), &[if is_done { "✓" } else { &needs }]);
         rest = after.split_left(wide, link).1;
@@ -78,14 +78,14 @@ fn flow(pen: &mut Pen, model: &Model, job: &BatchJobView, area: Area) {
 }
 
 /// The tasks of a stage of the only job, under its title; returns their area.
-fn tiles(pen: &mut Pen, model: &Model, (place, stage): (usize, &BatchStageView), area: Area) -> Area {
+fn tiles(pen: &mut SvgBuilder, model: &Model, (place, stage): (usize, &BatchStageView), area: Area) -> Area {
     let (session, count) = (model.frame.session(), stage.tasks as usize);
     let races = || model.races.iter().filter(|race| race.original.member.place()[1] == place);
     let is_slow = |index: &usize| races().any(|race| race.original.member.place()[2] == *index);
     let slow: Vec<_> = (0..count).filter(is_slow).map(|index| (index + 1).to_string()).collect();
     let note = if slow.is_empty() { String::new() } else { model.lang.fill(Text::JobSlow, &[&slow.join(", ")]) };
     let grid =
-        titled(pen, area, &title(model, &model.frame.class_name(model.lang, stage.class), stage), (&note, Ink::Bad));
+        titled(pen, area, &title(model, &model.frame.class_name(model.lang, stage.class), stage), (&note, Colour::Bad));
     let mut states = vec![State::Held; count];
     for member in session.world().job_tasks().filter(|member| member.place()[1] == place) {
         let runs = model.frame.view.workers.iter().flat_map(|it| &it.running).any(|task| task.id == member.id());
@@ -100,13 +100,13 @@ fn tiles(pen: &mut Pen, model: &Model, (place, stage): (usize, &BatchStageView),
     for (index, state) in states.into_iter().enumerate() {
         let cell = grid.cell(index, [count.div_ceil(rows), rows], if grid.width < 300.0 { 2.0 } else { 4.0 });
         let race = races().find(|race| race.original.member.place()[2] == index);
-        let draw = |pen: &mut Pen| {
+        let draw = |pen: &mut SvgBuilder| {
             let own = Area { x: 0.0, y: 0.0, ..cell };
-            let ink = state.draw(pen, own, if race.is_some() { Ink::Bad } else { stage_ink(stage.class) });
-            inside(pen, own, Type::new(11.0, ink), &[&(index + 1).to_string()]);
+            let colour = state.draw(pen, own, if race.is_some() { Colour::Bad } else { stage_colour(stage.class) });
+            inside(pen, own, TextStyle::new(11.0, colour), &[&(index + 1).to_string()]);
         };
         item(pen, &format!("tile-{state:?}-{place}-{index}"), (cell.x, cell.y), |pen| match race {
-            Some(race) => touchable(pen, Touch::Task(race.original.task.id), &race.original.task.name, draw),
+            Some(race) => touchable(pen, ClickAction::Task(race.original.task.id), &race.original.task.name, draw),
             None => draw(pen),
         });
     }
@@ -114,7 +114,7 @@ fn tiles(pen: &mut Pen, model: &Model, (place, stage): (usize, &BatchStageView),
 }
 
 /// A bar for each stage, from the first job that has not ended on, as many as fit.
-fn bars(pen: &mut Pen, model: &Model, batch: &BatchView, area: Area) {
+fn bars(pen: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
     let (session, most) = (model.frame.session(), ((area.height / 20.0) as usize).max(1));
     let stages = || batch.jobs.iter().flat_map(|job| job.stages.iter().map(move |stage| (job, stage)));
     let is_over = |job: &BatchJobView| matches!(job.status, BatchStatus::Done | BatchStatus::Failed);
@@ -131,15 +131,16 @@ fn bars(pen: &mut Pen, model: &Model, batch: &BatchView, area: Area) {
         let row = area.cell(place, [1, shown.len()], 0.0);
         label(pen, (row.x, row.middle().1 + 4.0), heading(), left - 6.0, title);
         let bar = row.split_left(left, 0.0).1.inset(0.0, (row.height / 2.0 - 11.0).max(3.0));
-        let (ink, share) = (stage_ink(stage.class), |tasks: u32| f64::from(tasks) / f64::from(stage.tasks.max(1)));
-        let done = meter(pen, bar, ink, share(stage.done));
+        let (colour, share) =
+            (stage_colour(stage.class), |tasks: u32| f64::from(tasks) / f64::from(stage.tasks.max(1)));
+        let done = meter(pen, bar, colour, share(stage.done));
         let running = Area { x: done.right(), width: bar.width * share(stage.running + stage.fetching), ..bar };
         let slow = model.races.iter().filter(|race| race.original.task.class == stage.class).count();
-        pen.rect(running, 2.0, Look::fill(ink).thin(0.4));
+        pen.rect(running, 2.0, Style::fill(colour).thin(0.4));
         pen.rect(
             Area { width: running.width.min(bar.width * share(slow as u32)), ..running },
             1.0,
-            Look::fill(Ink::Bad),
+            Style::fill(Colour::Bad),
         );
     }
 }

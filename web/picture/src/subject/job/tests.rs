@@ -5,7 +5,7 @@ use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 
 fn at(key: &str, seconds: u64) -> Frame {
     let mut player = player(key);
@@ -33,7 +33,7 @@ fn every_scenario_can_be_read() {
          script: [{at: 4s, crash: nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn}]\nworkload: [{class: a, tasks: [{name: a, work: 1us}, \
          {name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h, after: [a]}]}]",
     ];
-    assert_is_sound(Subject::Job, &edges);
+    assert_is_sound(PictureKind::Job, &edges);
 }
 
 #[test]

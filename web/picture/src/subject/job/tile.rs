@@ -4,7 +4,7 @@ use crate::subject::parts::{heading, label, small, width};
 use crate::text::Text;
 use switchyard::ids::ClassId;
 use switchyard::view::TaskStatus;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// How far a task is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,40 +39,40 @@ impl State {
     }
 
     /// Draws the tile; returns the colour of what is written on it.
-    pub fn draw(self, pen: &mut Pen, area: Area, ink: Ink) -> Ink {
+    pub fn draw(self, pen: &mut SvgBuilder, area: Area, colour: Colour) -> Colour {
         let radius = (area.width.min(area.height) / 5.0).min(6.0);
         let look = match self {
-            Self::Held | Self::Rejected => Look::fill(Ink::Panel).edge(ink, 1.0).dash("4 3"),
-            Self::Ready => Look::fill(Ink::Panel).edge(ink, 1.5),
-            Self::Running => Look::fill(ink),
-            Self::Done => Look::fill(ink).thin(0.24),
+            Self::Held | Self::Rejected => Style::fill(Colour::Panel).edge(colour, 1.0).dash("4 3"),
+            Self::Ready => Style::fill(Colour::Panel).edge(colour, 1.5),
+            Self::Running => Style::fill(colour),
+            Self::Done => Style::fill(colour).thin(0.24),
         };
         pen.rect(area, radius, look);
         if self == Self::Rejected {
-            pen.hatch(area, 6.0, Look::line(Ink::Strong, 1.0));
+            pen.hatch(area, 6.0, Style::line(Colour::Strong, 1.0));
         }
-        if self == Self::Running { Ink::OnClass } else { Ink::Text }
+        if self == Self::Running { Colour::OnClass } else { Colour::Text }
     }
 }
 
 /// The colour of a stage. Red and green, and what is near them, are kept for stragglers and their copies.
-pub fn stage_ink(class: ClassId) -> Ink {
-    [Ink::Accent, Ink::Class5, Ink::Class7][class.index() % 3]
+pub fn stage_colour(class: ClassId) -> Colour {
+    [Colour::Accent, Colour::Class5, Colour::Class7][class.index() % 3]
 }
 
 /// A title on the left of an area, and a note on the right where it fits; returns the room below.
-pub fn titled(pen: &mut Pen, area: Area, title: &str, (note, ink): (&str, Ink)) -> Area {
+pub fn titled(pen: &mut SvgBuilder, area: Area, title: &str, (note, colour): (&str, Colour)) -> Area {
     label(pen, (area.x, area.y + 13.0), heading(), area.width, title);
     if width(heading(), title) + width(small().bold(), note) + 12.0 <= area.width {
-        pen.text(area.right(), area.y + 13.0, Type { ink, ..small().bold().end() }, note);
+        pen.text(area.right(), area.y + 13.0, TextStyle { colour, ..small().bold().end() }, note);
     }
     area.split_top(20.0, 0.0).1
 }
 
 /// A bar that is filled up to a share.
-pub fn meter(pen: &mut Pen, area: Area, ink: Ink, share: f64) -> Area {
+pub fn meter(pen: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
     let filled = Area { width: area.width * share.clamp(0.0, 1.0), ..area };
-    pen.rect(area, 3.0, Look::fill(ink).thin(0.16));
-    pen.rect(filled, 3.0, Look::fill(ink));
+    pen.rect(area, 3.0, Style::fill(colour).thin(0.16));
+    pen.rect(filled, 3.0, Style::fill(colour));
     filled
 }

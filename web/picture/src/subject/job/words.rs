@@ -7,7 +7,7 @@ use crate::numbers::{percent, short};
 use crate::subject::lanes::{Past, brief, ending, latest, seconds, time};
 use crate::text::{Lang, Text};
 use crate::wording::headline;
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 use switchyard::trace::{Event, EventKind, Incident, JobEvent};
@@ -15,7 +15,7 @@ use switchyard::trace::{Event, EventKind, Incident, JobEvent};
 /// The most stages or tasks that get a sentence each.
 const TOLD_MAX: usize = 16;
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::of(frame, lang);
     let [done, total] = [model.done, model.total].map(|count| count.to_string());
     if frame.view.over {
@@ -29,21 +29,22 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
     let said = match (model.races.first(), latest(frame, rank)) {
         (Some(race), _) => raced(&model, race),
         (None, Some(event)) => describe_event(&model, &event),
-        (None, None) => lang.say(Text::JobNotYet).to_owned(),
+        (None, None) => lang.translate(Text::JobNotYet).to_owned(),
     };
-    Story { said, more: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
+    StageCaption { said, more: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let (model, Story { said, more }) = (Model::of(frame, lang), caption(frame, lang));
-    let line = |name: &str, state: &str| lang.fill(Text::GraphLabel, &[&brief(name), state]) + lang.say(Text::FullStop);
+    let (model, StageCaption { said, more }) = (Model::of(frame, lang), caption(frame, lang));
+    let line =
+        |name: &str, state: &str| lang.fill(Text::GraphLabel, &[&brief(name), state]) + lang.translate(Text::FullStop);
     let mut sentences = vec![said, more];
     match &model.shape {
         Shape::Graph(vertices) => {
             let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(TOLD_MAX);
             sentences.push(lang.fill(Text::JobPathIs, &[&time(Model::critical_work(vertices))]));
             sentences.extend(
-                path.map(|(it, at)| line(&it.name, lang.say(State::of(at.status, at.running, at.free).text()))),
+                path.map(|(it, at)| line(&it.name, lang.translate(State::of(at.status, at.running, at.free).text()))),
             );
         }
         Shape::Stages(batch) => {
@@ -55,7 +56,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         Shape::Bag => sentences.extend(frame.view.workers.iter().take(TOLD_MAX).map(|worker| {
             line(
                 &worker.name,
-                &worker.running.first().map_or(lang.say(Text::Idle).to_owned(), |task| brief(&task.name)),
+                &worker.running.first().map_or(lang.translate(Text::Idle).to_owned(), |task| brief(&task.name)),
             )
         })),
     }

@@ -5,7 +5,7 @@ use super::model::Row;
 use crate::subject::parts::{inside, not_yet, small};
 use crate::text::Text;
 use switchyard::consensus::{Index, Term};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// What a strip shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -51,13 +51,13 @@ impl Cell {
     }
 }
 
-pub fn strip(pen: &mut Pen, table: &Table, row: &Row, store: Store, area: Area) {
+pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
     let (canvas, node) = (table.canvas, row.node);
     ground(pen, table, row, store, area);
     let margin = (0.09 * area.height).min(0.05 * area.width / table.columns.len() as f64).clamp(1.0, 4.0);
     if store == Store::Memory && row.is_down() {
         pen.rect(area.inset(margin, margin), 5.0, not_yet());
-        return inside(pen, area, small(), &[canvas.say(Text::LogsGone)]);
+        return inside(pen, area, small(), &[canvas.translate(Text::LogsGone)]);
     }
     let base = if store == Store::Disk { row.base.min(row.confirmed) } else { row.base };
     if table.edge(base) > area.x {
@@ -77,73 +77,76 @@ pub fn strip(pen: &mut Pen, table: &Table, row: &Row, store: Store, area: Area) 
             entry(pen, table, cell, letter, room)
         }
         if store != Store::Memory && first == last && row.repaired.is_some_and(|(repaired, _)| repaired == index) {
-            pen.rect(room.inset(-2.0, -2.0), 7.0, Look::line(Ink::Good, 3.0));
+            pen.rect(room.inset(-2.0, -2.0), 7.0, Style::line(Colour::Good, 3.0));
         }
     }
 }
 
 /// The band of a disk, and the name of a strip.
-fn ground(pen: &mut Pen, table: &Table, row: &Row, store: Store, area: Area) {
+fn ground(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
     let (canvas, node) = (table.canvas, row.node);
     if store != Store::Memory {
-        pen.rect(area, 7.0, Look::fill(Ink::Strong).thin(0.14));
+        pen.rect(area, 7.0, Style::fill(Colour::Strong).thin(0.14));
     }
     if store != Store::Both {
         let is_faulty =
             store == Store::Disk && (node.disk_lies > 0 || node.disk_full || !node.disk_corrupted.is_empty());
-        let (kind, y) = (if is_faulty { Type::new(12.0, Ink::Bad).bold() } else { small() }, area.middle().1 + 4.0);
+        let (kind, y) =
+            (if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small() }, area.middle().1 + 4.0);
         pen.text(
             area.x - 6.0,
             y,
             kind.end(),
-            canvas.say(if store == Store::Disk { Text::LogsDisk } else { Text::LogsMemory }),
+            canvas.translate(if store == Store::Disk { Text::LogsDisk } else { Text::LogsMemory }),
         );
     }
 }
 
-fn snapshot(pen: &mut Pen, table: &Table, row: &Row, store: Store, block: Area) {
+fn snapshot(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block: Area) {
     let Some((last, _)) = row.node.replica.snapshot else { return };
-    let (strength, on) = if store == Store::Memory { (0.16, Ink::Text) } else { (1.0, Ink::OnClass) };
-    pen.rect(block, 5.0, Look::fill(Ink::Class7).thin(strength));
+    let (strength, on) = if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
+    pen.rect(block, 5.0, Style::fill(Colour::Class7).thin(strength));
     let long = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
-    inside(pen, block, Type::new(12.0, on).bold(), &[&long, table.canvas.say(Text::LogsSnapshot)]);
+    inside(pen, block, TextStyle::new(12.0, on).bold(), &[&long, table.canvas.translate(Text::LogsSnapshot)]);
 }
 
-fn ink(table: &Table, cell: Cell) -> Ink {
+fn colour(table: &Table, cell: Cell) -> Colour {
     match cell {
         Cell::InMemory(term) | Cell::Unsynced(term) | Cell::Stored(term) | Cell::Conflicting(term) => {
-            Ink::term(table.words.ordinal(term))
+            Colour::term(table.words.ordinal(term))
         }
-        Cell::Cached(_) | Cell::Corrupt | Cell::Forgotten => Ink::Bad,
+        Cell::Cached(_) | Cell::Corrupt | Cell::Forgotten => Colour::Bad,
     }
 }
 
-fn dots(pen: &mut Pen, table: &Table, cell: Cell, room: Area) {
+fn dots(pen: &mut SvgBuilder, table: &Table, cell: Cell, room: Area) {
     let ((x, y), step) = (room.middle(), (room.width / 4.0).min(8.0));
     for place in [-1.0, 0.0, 1.0] {
-        pen.circle(x + place * step, y, (step / 3.0).max(1.0), Look::fill(ink(table, cell)));
+        pen.circle(x + place * step, y, (step / 3.0).max(1.0), Style::fill(colour(table, cell)));
     }
 }
 
-fn entry(pen: &mut Pen, table: &Table, cell: Cell, letter: Option<char>, room: Area) {
-    let (ink, (x, y), reach) = (ink(table, cell), room.middle(), (0.22 * room.height).min(0.25 * room.width));
+fn entry(pen: &mut SvgBuilder, table: &Table, cell: Cell, letter: Option<char>, room: Area) {
+    let (colour, (x, y), reach) = (colour(table, cell), room.middle(), (0.22 * room.height).min(0.25 * room.width));
     let (look, on, term) = match cell {
-        Cell::InMemory(term) => (Look::fill(ink).thin(0.18), Ink::Text, term),
-        Cell::Stored(term) => (Look::fill(ink), Ink::OnTerm, term),
-        Cell::Unsynced(term) | Cell::Cached(term) => (Look::fill(Ink::Panel).edge(ink, 1.5).dash("4 3"), ink, term),
-        Cell::Conflicting(term) => (Look::fill(ink).thin(0.2).edge(Ink::Bad, 1.5), Ink::Text, term),
+        Cell::InMemory(term) => (Style::fill(colour).thin(0.18), Colour::Text, term),
+        Cell::Stored(term) => (Style::fill(colour), Colour::OnTerm, term),
+        Cell::Unsynced(term) | Cell::Cached(term) => {
+            (Style::fill(Colour::Panel).edge(colour, 1.5).dash("4 3"), colour, term)
+        }
+        Cell::Conflicting(term) => (Style::fill(colour).thin(0.2).edge(Colour::Bad, 1.5), Colour::Text, term),
         Cell::Corrupt => {
-            pen.rect(room, 5.0, Look::fill(Ink::BadWash).edge(ink, 2.0));
+            pen.rect(room, 5.0, Style::fill(Colour::BadWash).edge(colour, 2.0));
             let crack = [
                 (x + reach, room.y),
                 (x - reach, y - reach / 2.0),
                 (x + reach, y + reach / 2.0),
                 (x - reach, room.bottom()),
             ];
-            return pen.polyline(&crack, Look::line(ink, 2.0));
+            return pen.polyline(&crack, Style::line(colour, 2.0));
         }
         Cell::Forgotten => {
-            pen.rect(room, 5.0, Look::fill(Ink::BadWash).edge(ink, 1.5).dash("4 3"));
+            pen.rect(room, 5.0, Style::fill(Colour::BadWash).edge(colour, 1.5).dash("4 3"));
             let cross = [
                 (x - reach, y - reach),
                 (x + reach, y + reach),
@@ -151,13 +154,18 @@ fn entry(pen: &mut Pen, table: &Table, cell: Cell, letter: Option<char>, room: A
                 (x + reach, y - reach),
                 (x - reach, y + reach),
             ];
-            return pen.polyline(&cross, Look::line(ink, 2.0));
+            return pen.polyline(&cross, Style::line(colour, 2.0));
         }
     };
     pen.rect(room, 5.0, look);
     if matches!(cell, Cell::Conflicting(_)) {
-        pen.hatch(room.inset(1.0, 1.0), 8.0, Look::line(ink, 1.2).pale(0.5));
+        pen.hatch(room.inset(1.0, 1.0), 8.0, Style::line(colour, 1.2).pale(0.5));
     }
     let size = (0.45 * room.height).min(0.45 * room.width).clamp(11.0, 20.0).floor();
-    inside(pen, room, Type::new(size, on).bold(), &[&letter.map_or_else(|| table.words.label(term), String::from)]);
+    inside(
+        pen,
+        room,
+        TextStyle::new(size, on).bold(),
+        &[&letter.map_or_else(|| table.words.label(term), String::from)],
+    );
 }

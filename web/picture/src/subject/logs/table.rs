@@ -9,12 +9,12 @@ use crate::subject::parts::{inside, label, small, width};
 use crate::text::Text;
 use crate::wording::vocabulary::Vocabulary;
 use switchyard::trace::{MessageKind, RepairMessage, Site};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The height of the hint and the indices.
 const HEAD: f64 = 36.0;
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let logs = Logs::of(canvas.frame, &session);
     let (area, count) = (canvas.area, logs.rows.len().max(1) as f64);
@@ -55,73 +55,79 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
 
 impl Table<'_> {
     /// The indices, and above them what is violated or else what a cell is.
-    fn head(&self, pen: &mut Pen) {
+    fn head(&self, pen: &mut SvgBuilder) {
         let (canvas, mut hint_end) = (self.canvas, self.canvas.area.width);
         if let Some((first, last)) = self.logs.violated {
             let (from, to) = (self.edge(first - 1), self.edge(last));
-            pen.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Look::fill(Ink::Bad).thin(0.11));
+            pen.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).thin(0.11));
             let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
-            let (text, kind) =
-                (canvas.fill(text, &[&words::range(canvas.lang, first, last)]), Type::new(13.0, Ink::Bad).bold());
+            let (text, kind) = (
+                canvas.fill(text, &[&words::range(canvas.lang, first, last)]),
+                TextStyle::new(13.0, Colour::Bad).bold(),
+            );
             let across = width(kind, &text);
             hint_end = ((from + to - across) / 2.0).min(canvas.area.width - across).max(0.0);
             label(pen, (hint_end, 14.0), kind, canvas.area.width, &text);
         }
-        let (hint, x) = (self.words.say(Text::LogsHint), if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 });
+        let (hint, x) =
+            (self.words.translate(Text::LogsHint), if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 });
         if x + width(small(), &hint) + 8.0 < hint_end {
             pen.text(x, 13.0, small(), &hint);
         }
-        pen.text(self.cells.x - 8.0, 31.0, small().end(), canvas.say(Text::LogsIndex));
+        pen.text(self.cells.x - 8.0, 31.0, small().end(), canvas.translate(Text::LogsIndex));
         for (place, (first, last)) in self.columns.iter().enumerate() {
             let is_violated = self.logs.violated.is_some_and(|(from, to)| (from..=to).contains(first));
-            let kind = if is_violated { Type::new(12.0, Ink::Bad).bold() } else { small() };
+            let kind = if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small() };
             let room = self.within(Area { y: 18.0, height: 18.0, ..self.cells }, place);
             inside(pen, room, kind, &[&if first == last { first.to_string() } else { "…".to_owned() }]);
         }
     }
 
     /// How many logs have each entry: bold where that is a majority.
-    fn copies(&self, pen: &mut Pen) {
+    fn copies(&self, pen: &mut SvgBuilder) {
         let (strip, all) = (Area { y: self.cells.bottom() + 2.0, height: 22.0, ..self.cells }, self.logs.rows.len());
-        pen.text(strip.x - 8.0, strip.y + 15.0, small().end(), self.canvas.say(Text::LogsCopies));
+        pen.text(strip.x - 8.0, strip.y + 15.0, small().end(), self.canvas.translate(Text::LogsCopies));
         for (place, (index, _)) in self.columns.iter().enumerate().filter(|(_, (first, last))| first == last) {
             let Some((term, count)) = self.logs.copies(*index) else { continue };
-            let kind =
-                if 2 * count > all { Type::new(13.0, Ink::term(self.words.ordinal(term))).bold() } else { small() };
+            let kind = if 2 * count > all {
+                TextStyle::new(13.0, Colour::term(self.words.ordinal(term))).bold()
+            } else {
+                small()
+            };
             inside(pen, self.within(strip, place), kind, &[&format!("{count}/{all}"), &count.to_string()]);
         }
     }
 
     /// A line between neighbours that cannot reach each other.
-    fn cuts(&self, pen: &mut Pen) {
-        let (canvas, kind) = (self.canvas, Type::new(12.0, Ink::Bad).bold());
+    fn cuts(&self, pen: &mut SvgBuilder) {
+        let (canvas, kind) = (self.canvas, TextStyle::new(12.0, Colour::Bad).bold());
         for (place, pair) in self.logs.rows.windows(2).enumerate() {
             let [one, other] = [0, 1].map(|it| Site::Control(pair[it].node.id));
             if !canvas.frame.view.cuts.iter().any(|cut| [(one, other), (other, one)].contains(cut)) {
                 continue;
             }
-            let (row, text, mut end) = (self.row(place), canvas.say(Text::LogsCut), canvas.area.width);
+            let (row, text, mut end) = (self.row(place), canvas.translate(Text::LogsCut), canvas.area.width);
             if end >= 900.0 && row.height > 70.0 {
                 pen.text(end, row.bottom() + 4.0, kind.end(), text);
                 end -= width(kind, text) + 8.0;
             }
-            pen.line([0.0, row.bottom(), end, row.bottom()], Look::line(Ink::Bad, 2.0).dash("9 6"));
+            pen.line([0.0, row.bottom(), end, row.bottom()], Style::line(Colour::Bad, 2.0).dash("9 6"));
         }
     }
 
     /// Snapshots and copies on their way; appends too where no stream of commands makes them a flicker.
-    fn transfers(&self, pen: &mut Pen) {
+    fn transfers(&self, pen: &mut SvgBuilder) {
         let view = &self.canvas.frame.view;
         for message in view.messages.iter().filter(|message| !message.lost) {
             let (Site::Control(from), Site::Control(to)) = (message.from, message.to) else { continue };
             let Some(row) = self.logs.rows.get(to.index()) else { continue };
-            let (ink, index) = match message.what {
+            let (colour, index) = match message.what {
                 MessageKind::Append if view.classes.is_empty() => {
-                    (Ink::Accent, self.logs.peer(row).map(|peer| peer.next_index.0.min(row.last + 1)))
+                    (Colour::Accent, self.logs.peer(row).map(|peer| peer.next_index.0.min(row.last + 1)))
                 }
-                MessageKind::Snapshot => (Ink::Good, Some(row.last + 1)),
+                MessageKind::Snapshot => (Colour::Good, Some(row.last + 1)),
                 MessageKind::Repair(RepairMessage::RepairReply) => {
-                    (Ink::Good, row.node.disk_corrupted.first().map(|it| it.0))
+                    (Colour::Good, row.node.disk_corrupted.first().map(|it| it.0))
                 }
                 _ => continue,
             };
@@ -129,9 +135,9 @@ impl Table<'_> {
             let done = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
             let [start, end] = [from, to].map(|id| self.row(id.index()).middle().1);
             let y = start + (end - start) * done.clamp(0.05, 1.0);
-            pen.line([x, start, x, y], Look::line(ink, 2.0));
-            pen.circle(x, y, 9.0, Look::fill(ink).edge(Ink::Stage, 1.5));
-            pen.head((x, start), (x, y + 5.0 * (end - start).signum()), Ink::OnTerm);
+            pen.line([x, start, x, y], Style::line(colour, 2.0));
+            pen.circle(x, y, 9.0, Style::fill(colour).edge(Colour::Stage, 1.5));
+            pen.head((x, start), (x, y + 5.0 * (end - start).signum()), Colour::OnTerm);
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::subject::check::{self, DESK, Drawn};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 
 fn under(control: &str) -> String {
     format!(
@@ -41,7 +41,7 @@ fn on_disk(frame: &Frame, node: usize, is: fn(Cell) -> bool) -> Vec<u64> {
 fn the_picture_is_sound_under_every_protocol_with_a_log() {
     let controls =
         ["multi_paxos", "zab", "vr", "primary_backup", "{raft: {nodes: 1}}", "{raft: {nodes: 9, sync: 5ms}}"];
-    check::assert_is_sound(Subject::Logs, &controls.map(under).each_ref().map(String::as_str));
+    check::assert_is_sound(PictureKind::Logs, &controls.map(under).each_ref().map(String::as_str));
 }
 
 #[test]

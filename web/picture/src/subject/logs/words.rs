@@ -4,7 +4,7 @@ use super::model::{Logs, REACH, Row};
 use crate::frame::{Frame, Side};
 use crate::numbers::bytes;
 use crate::text::{Lang, Text, unfinished_sentence};
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use crate::wording::vocabulary::Vocabulary;
 use crate::wording::{breach, excuses, headline, promise_text};
 use switchyard::clock::Duration;
@@ -12,12 +12,12 @@ use switchyard::consensus::raft::Why;
 use switchyard::consensus::{Flow, Index, Milestone, Role};
 use switchyard::trace::{Event, EventKind, Site};
 use switchyard::view::Health;
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
 /// A follower under a stream of commands is always a few entries behind.
 const LAG_USUAL: u64 = 8;
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let (session, view) = (frame.session(), &frame.view);
     let logs = Logs::of(frame, &session);
     if let Some(story) = violation(frame, lang, &logs) {
@@ -28,25 +28,28 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
     let counts =
         [logs.rows.iter().filter(reach).count() as u64, logs.rows.len() as u64, commit].map(|it| it.to_string());
     let counted = |text| lang.fill(text, &[&counts[0], &counts[1], &counts[2]]);
-    let noted = |wanted: Ink| {
+    let noted = |wanted: Colour| {
         let notes = logs.rows.iter().map(|row| (row, note(frame, lang, &logs, row)));
         notes
-            .filter(|(_, (ink, _))| *ink == wanted)
+            .filter(|(_, (colour, _))| *colour == wanted)
             .map(|(row, (_, note))| lang.fill(Text::LogsOf, &[&row.node.name, &note]))
             .next()
     };
-    let more = noted(Ink::Bad).or_else(|| noted(Ink::Good)).or_else(|| noted(Ink::Text));
+    let more = noted(Colour::Bad).or_else(|| noted(Colour::Good)).or_else(|| noted(Colour::Text));
     if view.over {
         let unfinished = (frame.side == Side::Here).then(|| session.world().progress().unfinished).flatten();
         let more = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(more);
-        return Story { said: counted(Text::LogsEnd), more: more.unwrap_or_default() };
+        return StageCaption { said: counted(Text::LogsEnd), more: more.unwrap_or_default() };
     }
     let said = news(frame, lang).unwrap_or_else(|| match logs.leader() {
         Some(leader) => lang.fill(Text::LogsSaysCommitted, &[&leader.node.name, &leader.commit.to_string()]),
-        None if commit == 0 => lang.say(Text::LogsSaysStart).to_owned(),
+        None if commit == 0 => lang.translate(Text::LogsSaysStart).to_owned(),
         None => lang.fill(Text::LogsSaysLeaderless, &[&counts[2]]),
     });
-    Story { said, more: more.unwrap_or_else(|| counted(if commit == 0 { Text::LogsRule } else { Text::LogsHeld })) }
+    StageCaption {
+        said,
+        more: more.unwrap_or_else(|| counted(if commit == 0 { Text::LogsRule } else { Text::LogsHeld })),
+    }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -60,7 +63,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     violation(frame, lang, &logs).map(|story| story.said).into_iter().chain(logs.rows.iter().map(row)).collect()
 }
 
-fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<Story> {
+fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
     let (broken, words) = (frame.view.broken?, Vocabulary::of(&frame.view, lang));
     let what = match logs.violated {
         Some((first, last)) if logs.is_lost && first < last => {
@@ -69,9 +72,9 @@ fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<Story> {
         }
         _ => breach(frame, lang, &broken),
     };
-    let property = || lang.fill(Text::LogsProperty, &[lang.say(promise_text(broken.invariant))]);
+    let property = || lang.fill(Text::LogsProperty, &[lang.translate(promise_text(broken.invariant))]);
     let more = excuses(frame, lang).into_iter().next().unwrap_or_else(property);
-    Some(Story { said: lang.fill(Text::LogsSaysViolated, &[&what]), more })
+    Some(StageCaption { said: lang.fill(Text::LogsSaysViolated, &[&what]), more })
 }
 
 /// The weightiest of the recent events. Without a stream of commands nothing else happens, so the last one stays.
@@ -119,8 +122,8 @@ fn weight(event: &Event) -> u8 {
 
 pub fn role(words: Vocabulary, row: &Row) -> &'static str {
     match row.node.health {
-        Health::Crashed => words.lang.say(Text::Crashed),
-        Health::Paused => words.lang.say(Text::Paused),
+        Health::Crashed => words.lang.translate(Text::Crashed),
+        Health::Paused => words.lang.translate(Text::Paused),
         _ => words.role(row.node),
     }
 }
@@ -130,7 +133,7 @@ pub fn range(lang: Lang, first: u64, last: u64) -> String {
 }
 
 /// What matters most about a log. Its colour tells harm, a cure, a difference and the ordinary apart.
-pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Ink, String) {
+pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, String) {
     let (node, one) = (row.node, |text, number: u64| lang.fill(text, &[&number.to_string()]));
     let harm = match node.disk_corrupted.first() {
         Some(index) => Some(one(if node.repairing { Text::LogsRepairing } else { Text::LogsCorrupt }, index.0)),
@@ -146,21 +149,21 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Ink, String) 
     let leader = logs.leader_of(row).filter(|_| node.details.is_none() || row.last > 0);
     let usual = if frame.view.classes.is_empty() || row.is_down() { 0 } else { LAG_USUAL };
     match (harm, logs.peer(row).map(|peer| peer.flow), row.conflict, leader, row.repaired) {
-        (Some(harm), ..) => (Ink::Bad, harm),
+        (Some(harm), ..) => (Colour::Bad, harm),
         (_, Some(Flow::Snapshot { received, bytes: all }), .., Some(leader), _)
             if !row.is_down() && row.last < leader.base =>
         {
-            (Ink::Good, lang.fill(Text::LogsReceiving, &[&bytes(received as usize), &bytes(all as usize)]))
+            (Colour::Good, lang.fill(Text::LogsReceiving, &[&bytes(received as usize), &bytes(all as usize)]))
         }
-        (_, _, Some(first), ..) => (Ink::Text, one(Text::LogsConflict, first)),
+        (_, _, Some(first), ..) => (Colour::Text, one(Text::LogsConflict, first)),
         (.., Some(leader), _) if row.last + usual < leader.base => {
-            (Ink::Text, one(Text::LogsNeedsSnapshot, row.last + 1))
+            (Colour::Text, one(Text::LogsNeedsSnapshot, row.last + 1))
         }
-        (.., Some(leader), _) if row.last + usual < leader.last => (Ink::Text, one(Text::LogsBehind, row.last + 1)),
+        (.., Some(leader), _) if row.last + usual < leader.last => (Colour::Text, one(Text::LogsBehind, row.last + 1)),
         (.., Some((index, from))) => {
-            (Ink::Good, lang.fill(Text::LogsRepaired, &[&index.to_string(), &frame.replica_name(from)]))
+            (Colour::Good, lang.fill(Text::LogsRepaired, &[&index.to_string(), &frame.replica_name(from)]))
         }
-        (.., Some(_), _) if !row.is_down() => (Ink::Soft, one(Text::LogsFollows, 0)),
-        _ => (Ink::Soft, one(if row.last == 0 { Text::LogsEmpty } else { Text::LogsEnds }, row.last)),
+        (.., Some(_), _) if !row.is_down() => (Colour::Soft, one(Text::LogsFollows, 0)),
+        _ => (Colour::Soft, one(if row.last == 0 { Text::LogsEmpty } else { Text::LogsEnds }, row.last)),
     }
 }

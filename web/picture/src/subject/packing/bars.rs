@@ -1,12 +1,12 @@
 //! A bar for each class, job, tenant or team: its wait, or its share against the one that it is due.
 
-use super::model::{Model, SLACK, Topic, job_ink, tenant_ink};
+use super::model::{Model, SLACK, Topic, job_colour, tenant_colour};
 use crate::numbers::{percent, seconds, short};
 use crate::subject::canvas::item;
 use crate::subject::parts::{card, figure, heading, label, small, width};
 use crate::text::{Lang, Text};
 use switchyard::view::{BatchJobView, BatchQueueView, BatchStatus, ClassView};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 pub struct Bars {
     pub title: &'static str,
@@ -22,7 +22,7 @@ pub struct Row {
     pub name: String,
     pub value: String,
     note: String,
-    ink: Ink,
+    colour: Colour,
     /// The length of its bar and the place of its mark, from 0 to 1.
     pub part: f64,
     pub mark: Option<f64>,
@@ -44,8 +44,8 @@ pub fn of(model: &Model) -> Bars {
         rows.iter_mut().for_each(|row| row.part /= longest);
     }
     Bars {
-        title: lang.say(title),
-        key: key.map_or("", |key| lang.say(key)),
+        title: lang.translate(title),
+        key: key.map_or("", |key| lang.translate(key)),
         rows,
         busy: model.frame.view.metrics.utilisation,
         lang,
@@ -63,7 +63,7 @@ fn classes(model: &Model) -> Vec<Row> {
             None => lang.fill(Text::PackingDone, &[&done.to_string()]),
         };
         let (name, value) = (model.named(&class.name), wait.map_or_else(|| "–".to_owned(), seconds));
-        Row { name, value, note, ink: Ink::class(class.id.0), part: wait.unwrap_or_default(), mark: None }
+        Row { name, value, note, colour: Colour::class(class.id.0), part: wait.unwrap_or_default(), mark: None }
     };
     model.frame.view.classes.iter().take(ROWS).map(row).collect()
 }
@@ -83,7 +83,7 @@ fn jobs(model: &Model) -> Vec<Row> {
         name: model.job_name(place),
         value: if job.status == BatchStatus::Expected { "–".to_owned() } else { seconds(job.wait) },
         note: status(model.lang, job),
-        ink: job_ink(place),
+        colour: job_colour(place),
         part: job.wait,
         mark: None,
     };
@@ -112,9 +112,9 @@ fn tenants(model: &Model) -> Vec<Row> {
             true => lang.fill(Text::PackingBoth, &[&percent(shares[0]), &percent(shares[1])]),
             false => super::model::processors(lang, held[0]),
         };
-        let name = if place == 0 { lang.say(Text::PackingNoTenant).to_owned() } else { model.named(name) };
+        let name = if place == 0 { lang.translate(Text::PackingNoTenant).to_owned() } else { model.named(name) };
         let value = lang.fill(Text::PackingPercent, &[&percent(part)]);
-        Row { name, value, note, ink: tenant_ink(place), part, mark: Some(1.0 / named.max(1) as f64) }
+        Row { name, value, note, colour: tenant_colour(place), part, mark: Some(1.0 / named.max(1) as f64) }
     };
     let is_shown = |(place, (_, held)): &(usize, &(&str, [f64; 3]))| *place > 0 || named == 0 || held[0] > 0.0;
     all.iter().enumerate().filter(is_shown).take(ROWS).map(row).collect()
@@ -127,14 +127,14 @@ fn teams(model: &Model) -> Vec<Row> {
         name: "› ".repeat(queue.depth.min(3) as usize) + &model.named(&queue.name),
         value: lang.fill(Text::PackingPercent, &[&percent(queue.share)]),
         note: lang.fill(Text::PackingGuaranteed, &[&percent(queue.guaranteed)]),
-        ink: specs.iter().position(|job| job.queue.as_ref() == Some(&queue.name)).map_or(Ink::Strong, job_ink),
+        colour: specs.iter().position(|job| job.queue.as_ref() == Some(&queue.name)).map_or(Colour::Strong, job_colour),
         part: queue.share,
         mark: Some(queue.guaranteed),
     };
     model.frame.view.metrics.batch.iter().flat_map(|batch| &batch.queues).take(ROWS).map(row).collect()
 }
 
-pub fn draw(pen: &mut Pen, bars: &Bars, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, bars: &Bars, area: Area) {
     let (head, body) = card(pen, area).inset(0.0, -4.0).split_top(18.0, 2.0);
     let shown = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
     let more = bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown).to_string()]);
@@ -150,8 +150,8 @@ pub fn draw(pen: &mut Pen, bars: &Bars, area: Area) {
         figure(
             pen,
             Area { y: rest.bottom() - 56.0, ..rest },
-            Ink::Text,
-            [bars.lang.say(Text::PackingUtilisation), &busy, ""],
+            Colour::Text,
+            [bars.lang.translate(Text::PackingUtilisation), &busy, ""],
         );
     }
     for (place, row) in bars.rows[..shown].iter().enumerate() {
@@ -164,8 +164,8 @@ pub fn draw(pen: &mut Pen, bars: &Bars, area: Area) {
 }
 
 /// Name, bar and value side by side.
-fn draw_line(pen: &mut Pen, row: &Row, cell: Area) {
-    let (y, kind, name) = (cell.height / 2.0, Type::new(12.0, Ink::Text), (0.36 * cell.width).min(110.0));
+fn draw_line(pen: &mut SvgBuilder, row: &Row, cell: Area) {
+    let (y, kind, name) = (cell.height / 2.0, TextStyle::new(12.0, Colour::Text), (0.36 * cell.width).min(110.0));
     label(pen, (0.0, y + 4.0), kind, name - 4.0, &row.name);
     let value = if row.mark.is_some() { 46.0 } else { 72.0 };
     draw_bar(pen, row, Area::new(name, y - 5.0, cell.width - name - value, 10.0));
@@ -173,24 +173,24 @@ fn draw_line(pen: &mut Pen, row: &Row, cell: Area) {
 }
 
 /// Name and value above the bar, and the note below it if there is room.
-fn draw_row(pen: &mut Pen, row: &Row, cell: Area) {
+fn draw_row(pen: &mut SvgBuilder, row: &Row, cell: Area) {
     let (size, thick) = if cell.height >= 74.0 { (22.0, 16.0) } else { (14.0, 9.0) };
-    let (value, y) = (Type::new(size, Ink::Text).bold().end(), size + 3.0);
+    let (value, y) = (TextStyle::new(size, Colour::Text).bold().end(), size + 3.0);
     label(pen, (cell.width, y), value, 0.6 * cell.width, &row.value);
     let room = cell.width - width(value, &row.value).min(0.6 * cell.width) - 6.0;
-    label(pen, (0.0, y), Type::new(14.0, Ink::Text).bold(), room, &row.name);
+    label(pen, (0.0, y), TextStyle::new(14.0, Colour::Text).bold(), room, &row.name);
     draw_bar(pen, row, Area::new(0.0, y + 7.0, cell.width, thick));
     if cell.height >= 52.0 {
         label(pen, (0.0, y + thick + 23.0), small(), cell.width, &row.note);
     }
 }
 
-fn draw_bar(pen: &mut Pen, row: &Row, area: Area) {
-    pen.rect(area, 3.0, Look::fill(Ink::Line));
+fn draw_bar(pen: &mut SvgBuilder, row: &Row, area: Area) {
+    pen.rect(area, 3.0, Style::fill(Colour::Line));
     // A stub is left of an empty bar: the rows are the legend of the colours.
-    pen.rect(Area { width: (area.width * row.part.min(1.0)).max(5.0), ..area }, 3.0, Look::fill(row.ink));
+    pen.rect(Area { width: (area.width * row.part.min(1.0)).max(5.0), ..area }, 3.0, Style::fill(row.colour));
     if let Some(mark) = row.mark {
         let mark = Area::around((area.x + area.width * mark, area.middle().1), 4.0, area.height + 7.0);
-        pen.rect(mark, 1.0, Look::fill(Ink::Text).edge(Ink::Panel, 1.0));
+        pen.rect(mark, 1.0, Style::fill(Colour::Text).edge(Colour::Panel, 1.0));
     }
 }

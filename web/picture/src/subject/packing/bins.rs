@@ -3,13 +3,13 @@
 //! Where tasks ask for memory, each block begins at the upper right corner of the one before. What is free is then one
 //! rectangle in the bin's corner, and a task fits exactly when its block fits there.
 
-use super::model::{Model, SLACK, fits, job_ink};
+use super::model::{Model, SLACK, fits, job_colour};
 use crate::numbers::{percent, short};
-use crate::subject::canvas::{Touch, item, touchable};
+use crate::subject::canvas::{ClickAction, item, touchable};
 use crate::subject::parts::{heading, inside, label, not_yet, small, width};
 use crate::text::Text;
 use switchyard::view::{Health, TaskView, WorkerView};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The most blocks in all bins; what a bin has beyond its part of them is drawn as one.
 const BLOCKS: usize = 200;
@@ -23,7 +23,7 @@ pub fn floor(area: Area) -> Area {
     Area::new(area.x, area.y + above, area.width, (area.height - above - below).max(1.0))
 }
 
-pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (axis, room) = floor(area).split_left(width(small(), &short(model.largest(0), 1)).min(50.0) + 10.0, 0.0);
     let shown = &model.nodes[..model.nodes.len().min(BINS).min((room.width / SLOT) as usize)];
     draw_heading(pen, model, area, model.nodes.len() - shown.len());
@@ -39,7 +39,7 @@ pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
         let across = ((whole - gap) * memory(node)).min(slot - 4.0).max(4.0);
         let inner = Area::new(x + (slot - across) / 2.0, room.bottom() - height, across, height);
         let bin = Bin { model, node, area: inner };
-        touchable(pen, Touch::Worker(node.id), &node.name, |pen| {
+        touchable(pen, ClickAction::Worker(node.id), &node.name, |pen| {
             bin.draw_walls(pen);
             bin.draw_name(pen, Area::new(x, room.bottom() + 3.0, slot, area.bottom() - room.bottom() - 3.0));
         });
@@ -52,29 +52,29 @@ pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
     let nearest = tried.reduce(|best, bin| if bin.part_of(misfit) > best.part_of(misfit) { bin } else { best });
     for bin in &bins {
         match nearest.is_some_and(|nearest| nearest.node.id == bin.node.id) {
-            true => bin.draw_misfit(pen, misfit, Area { y: area.y + 19.0, ..room }, gap),
+            true => bin.draw_overflow(pen, misfit, Area { y: area.y + 19.0, ..room }, gap),
             false => bin.draw_stranded(pen),
         }
     }
 }
 
-fn draw_heading(pen: &mut Pen, model: &Model, area: Area, left_out: usize) {
+fn draw_heading(pen: &mut SvgBuilder, model: &Model, area: Area, left_out: usize) {
     let more = if left_out > 0 { model.lang.fill(Text::PictureMore, &[&left_out.to_string()]) } else { String::new() };
     pen.text(area.right(), area.y + 12.0, small().end(), &more);
-    let (room, axes) = (area.width - width(small(), &more) - 4.0, model.lang.say(Text::PackingAxes));
-    let axes = if width(heading(), axes) <= room { axes } else { model.lang.say(Text::PackingWidth) };
+    let (room, axes) = (area.width - width(small(), &more) - 4.0, model.lang.translate(Text::PackingAxes));
+    let axes = if width(heading(), axes) <= room { axes } else { model.lang.translate(Text::PackingWidth) };
 
-    let title = if model.has_memory { axes } else { model.lang.say(Text::PackingProcessors) };
+    let title = if model.has_memory { axes } else { model.lang.translate(Text::PackingProcessors) };
     label(pen, (area.x, area.y + 12.0), heading(), room, title);
 }
 
-fn draw_axis(pen: &mut Pen, top: f64, area: Area) {
+fn draw_axis(pen: &mut SvgBuilder, top: f64, area: Area) {
     let is_countable = top <= 16.0 && top == top.floor() && area.height / top >= 16.0;
     let steps = if is_countable { top as usize } else { 1 };
     for step in 0..=steps {
         let (part, right) = (step as f64 / steps as f64, area.right());
         let y = area.bottom() - area.height * part;
-        pen.line([right - 5.0, y, right - 1.0, y], Look::line(Ink::Strong, 1.0));
+        pen.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
         label(pen, (right - 8.0, y + 3.0), small().end(), area.width - 8.0, &short(top * part, 1));
     }
 }
@@ -108,28 +108,28 @@ impl Bin<'_> {
         [0, 1, 2].map(|resource| self.node.capacity[resource] - self.free()[resource])
     }
 
-    fn draw_walls(&self, pen: &mut Pen) {
+    fn draw_walls(&self, pen: &mut SvgBuilder) {
         let (walls, is_down) = (self.area.inset(-1.5, -0.5), self.node.health == Health::Crashed);
-        pen.rect(walls, 0.0, Look::fill(if is_down { Ink::BadWash } else { Ink::Panel }));
+        pen.rect(walls, 0.0, Style::fill(if is_down { Colour::BadWash } else { Colour::Panel }));
         let (left, right, bottom) = (walls.x, walls.right(), walls.bottom() + 1.0);
-        let look = if is_down { Look::line(Ink::Bad, 1.5).dash("4 3") } else { Look::line(Ink::Text, 1.5) };
+        let look = if is_down { Style::line(Colour::Bad, 1.5).dash("4 3") } else { Style::line(Colour::Text, 1.5) };
         pen.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], look);
     }
 
     /// Its name, and below it what sets it apart from the other nodes.
-    fn draw_name(&self, pen: &mut Pen, area: Area) {
+    fn draw_name(&self, pen: &mut SvgBuilder, area: Area) {
         let (lang, node, nodes) = (self.model.lang, self.node, &self.model.nodes);
         let (first, second) = area.split_top(15.0, 1.0);
         let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&short(self.free()[0], 1)]));
-        let kind = Type::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Ink::Text).bold();
+        let kind = TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
         match width(kind, &free) + 8.0 <= area.width {
             true => inside(pen, first, kind, &[&free]),
             false => label(pen, (first.middle().0, first.y + 12.0), kind.middle(), area.width, &node.name),
         }
         let is_priced = self.model.session.scenario().nodes.iter().any(|spec| spec.price.is_some());
         let own = match node.health {
-            Health::Crashed => lang.say(Text::Crashed).to_owned(),
-            Health::Paused => lang.say(Text::Paused).to_owned(),
+            Health::Crashed => lang.translate(Text::Crashed).to_owned(),
+            Health::Paused => lang.translate(Text::Paused).to_owned(),
             _ if nodes.iter().any(|it| it.speed != node.speed) => {
                 lang.fill(Text::PackingSpeed, &[&short(node.speed, 2)])
             }
@@ -145,20 +145,20 @@ impl Bin<'_> {
     }
 
     /// Held room lies at the bottom: it stays while tasks come and go.
-    fn draw_blocks(&self, pen: &mut Pen, most: usize) {
+    fn draw_blocks(&self, pen: &mut SvgBuilder, most: usize) {
         let (model, mut below) = (self.model, [0.0; 3]);
         let held = model.gangs.iter().flat_map(|gang| {
             let members = gang.holds().iter().zip(1..).filter(|(node, _)| **node == self.node.id);
             members.map(move |(_, member)| {
                 let name = format!("{} {member}", model.job_name(gang.job()));
-                (format!("held-{}-{member}", gang.job()), name, job_ink(gang.job()), gang.demand())
+                (format!("held-{}-{member}", gang.job()), name, job_colour(gang.job()), gang.demand())
             })
         });
         let running = self.node.running.iter().map(|task| {
             let again = if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
-            (format!("task-{}{again}", task.id.0), task.name.clone(), model.ink(task.id, task.class), task.demand)
+            (format!("task-{}{again}", task.id.0), task.name.clone(), model.colour(task.id, task.class), task.demand)
         });
-        for (key, name, ink, demand) in held.chain(running).take(most) {
+        for (key, name, colour, demand) in held.chain(running).take(most) {
             let place = self.place(below, demand);
             if place.y < self.area.y - 0.5 {
                 break;
@@ -166,102 +166,103 @@ impl Bin<'_> {
             item(pen, &key, (self.area.x, place.y), |pen| {
                 let block = Area { x: place.x - self.area.x, y: 0.0, ..place };
                 if key.starts_with("held") {
-                    self.draw_held(pen, block, ink, &name)
+                    self.draw_held(pen, block, colour, &name)
                 } else {
-                    self.draw_task(pen, block, ink, &name)
+                    self.draw_task(pen, block, colour, &name)
                 }
             });
             below = [0, 1, 2].map(|resource| below[resource] + demand[resource]);
         }
         let rest = [0, 1, 2].map(|resource| self.taken()[resource] - below[resource]);
         if rest[0] > SLACK && self.node.health != Health::Crashed {
-            pen.rect(self.place(below, rest), 0.0, Look::fill(Ink::Strong).thin(0.6));
+            pen.rect(self.place(below, rest), 0.0, Style::fill(Colour::Strong).thin(0.6));
         }
     }
 
-    fn draw_task(&self, pen: &mut Pen, block: Area, ink: Ink, name: &str) {
+    fn draw_task(&self, pen: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
         let margin = (block.height / 8.0).min(1.0);
         if self.model.has_memory {
             pen.rect(
                 Area { x: 0.0, width: self.area.width, ..block }.inset(1.0, margin),
                 2.0,
-                Look::fill(ink).thin(0.2),
+                Style::fill(colour).thin(0.2),
             );
         }
-        pen.rect(block.inset(margin, margin), 3.0, Look::fill(ink));
-        let large = Type::new(14.0, Ink::OnClass).bold();
+        pen.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
+        let large = TextStyle::new(14.0, Colour::OnClass).bold();
         let is_large = block.height >= 40.0 && width(large, name) + 16.0 <= block.width;
-        inside(pen, block, if is_large { large } else { Type { size: 11.0, ..large } }, &[name]);
+        inside(pen, block, if is_large { large } else { TextStyle { size: 11.0, ..large } }, &[name]);
     }
 
-    fn draw_held(&self, pen: &mut Pen, block: Area, ink: Ink, name: &str) {
-        pen.rect(block.inset(2.0, 2.0), 5.0, Look::fill(ink).thin(0.18).edge(ink, 2.0));
-        two_lines(pen, block, ink, [name, self.model.lang.say(Text::PackingHeld)]);
+    fn draw_held(&self, pen: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
+        pen.rect(block.inset(2.0, 2.0), 5.0, Style::fill(colour).thin(0.18).edge(colour, 2.0));
+        two_lines(pen, block, colour, [name, self.model.lang.translate(Text::PackingHeld)]);
     }
 
-    fn draw_hatching(&self, pen: &mut Pen) -> Area {
+    fn draw_hatching(&self, pen: &mut SvgBuilder) -> Area {
         let free = Area { x: self.area.x, width: self.area.width, ..self.place(self.taken(), self.free()) };
-        pen.hatch(free.inset(1.0, 1.0), 9.0, Look::line(Ink::Strong, 1.0).pale(0.6));
+        pen.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::Strong, 1.0).pale(0.6));
         free
     }
 
-    fn draw_stranded(&self, pen: &mut Pen) {
+    fn draw_stranded(&self, pen: &mut SvgBuilder) {
         if self.free()[0] <= SLACK {
             return;
         }
         let (free, amount) = (self.draw_hatching(pen), short(self.free()[0], 1));
-        let kind = Type::new(12.0, Ink::Text).bold();
+        let kind = TextStyle::new(12.0, Colour::Text).bold();
         let texts = [self.model.lang.fill(Text::PackingStranded, &[&amount]), amount];
         if let Some(text) = texts.iter().find(|text| width(kind, text) + 8.0 <= free.width && free.height >= 15.0) {
-            pen.rect(Area::around(free.middle(), width(kind, text) + 8.0, 15.0), 3.0, Look::fill(Ink::Panel));
+            pen.rect(Area::around(free.middle(), width(kind, text) + 8.0, 15.0), 3.0, Style::fill(Colour::Panel));
             inside(pen, free, kind, &[text]);
         }
     }
 
     /// The task where it would stand. It is cut off at the top of `room`, and at the next bin.
-    fn draw_misfit(&self, pen: &mut Pen, task: &TaskView, room: Area, gap: f64) {
+    fn draw_overflow(&self, pen: &mut SvgBuilder, task: &TaskView, room: Area, gap: f64) {
         self.draw_hatching(pen);
         let whole = self.place(self.taken(), task.demand);
         let (top, right) = (whole.y.max(room.y), whole.right().min(self.area.right() + gap / 2.0));
         let block = Area::new(0.0, 0.0, right - whole.x, whole.bottom() - top);
         let lang = self.model.lang;
         item(pen, &format!("misfit-{}", task.id.0), (whole.x, top), |pen| {
-            touchable(pen, Touch::Task(task.id), &task.name, |pen| {
+            touchable(pen, ClickAction::Task(task.id), &task.name, |pen| {
                 pen.rect(
                     block.inset(1.0, 1.0),
                     4.0,
-                    Look::fill(Ink::BadWash).thin(0.8).edge(Ink::Bad, 2.0).dash("5 3"),
+                    Style::fill(Colour::BadWash).thin(0.8).edge(Colour::Bad, 2.0).dash("5 3"),
                 );
-                let texts = [&lang.fill(Text::PackingMisfit, &[&task.name]), lang.say(Text::PackingMisfitShort), "×"];
-                inside(pen, block, Type::new(12.0, Ink::Bad).bold(), &texts);
+                let texts =
+                    [&lang.fill(Text::PackingMisfit, &[&task.name]), lang.translate(Text::PackingMisfitShort), "×"];
+                inside(pen, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
             });
         });
     }
 }
 
 /// A name, and a note below it where both fit.
-pub fn two_lines(pen: &mut Pen, area: Area, ink: Ink, [name, note]: [&str; 2]) {
-    let large = Type::new(18.0, ink).bold();
+pub fn two_lines(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, note]: [&str; 2]) {
+    let large = TextStyle::new(18.0, colour).bold();
     let is_large = area.height >= 60.0 && width(large, name) + 32.0 <= area.width;
-    let kind = if is_large { large } else { Type { size: 11.0, ..large } };
+    let kind = if is_large { large } else { TextStyle { size: 11.0, ..large } };
     if area.height < 44.0 || width(small(), note) + 4.0 > area.width {
         return inside(pen, area, kind, &[name]);
     }
     let (x, y) = area.middle();
     label(pen, (x, y - 2.0), kind.middle(), area.width - 4.0, name);
-    pen.text(x, y + 14.0, Type::new(12.0, Ink::Text).middle(), note);
+    pen.text(x, y + 14.0, TextStyle::new(12.0, Colour::Text).middle(), note);
 }
 
 /// The waiting tasks in columns, as high as they would be in a bin. The first in line is at the bottom, next to the bins.
-pub fn draw_queue(pen: &mut Pen, model: &Model, area: Area) {
+pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (queue, room) = (&model.frame.view.central, floor(area));
     let title = model.lang.fill(Text::PackingWaiting, &[&queue.length.to_string()]);
-    let kind = if width(heading(), &title) <= area.width { heading() } else { Type::new(11.0, Ink::Soft) };
+    let kind = if width(heading(), &title) <= area.width { heading() } else { TextStyle::new(11.0, Colour::Soft) };
     label(pen, (area.x, area.y + 12.0), kind, area.width, &title);
-    pen.line([room.x, room.bottom() + 1.5, room.right() - 6.0, room.bottom() + 1.5], Look::line(Ink::Strong, 1.5));
+    pen.line([room.x, room.bottom() + 1.5, room.right() - 6.0, room.bottom() + 1.5], Style::line(Colour::Strong, 1.5));
     if queue.length == 0 {
         pen.rect(Area { width: room.width - 6.0, ..room }.inset(0.5, 2.0), 6.0, not_yet().pale(0.5));
-        return inside(pen, room, small(), &[model.lang.say(Text::PackingNobody)]);
+        return inside(pen, room, small(), &[model.lang.translate(Text::PackingNobody)]);
     }
     let columns = ((room.width / 70.0) as usize).clamp(1, 6);
     let (mut column, mut used, mut drawn) = (0, 0.0, 0);
@@ -275,15 +276,15 @@ pub fn draw_queue(pen: &mut Pen, model: &Model, area: Area) {
         }
         (used, drawn) = (used + height, drawn + 1);
         let cell = Area { width: room.width - 6.0, ..room }.cell(columns - 1 - column, [columns, 1], 4.0);
-        let (ink, block) = (model.ink(task.id, task.class), Area::new(0.0, 0.0, cell.width, height));
+        let (colour, block) = (model.colour(task.id, task.class), Area::new(0.0, 0.0, cell.width, height));
         item(pen, &format!("waiting-{}", task.id.0), (cell.x, room.bottom() - used), |pen| {
             pen.rect(
                 block.inset(1.0, (height / 8.0).min(1.5)),
                 3.0,
-                Look::fill(ink).thin(0.1).edge(ink, 1.5).dash("4 3"),
+                Style::fill(colour).thin(0.1).edge(colour, 1.5).dash("4 3"),
             );
             let needs = model.lang.fill(Text::PackingNeeds, &[&short(task.demand[0], 1)]);
-            two_lines(pen, block, ink, [&task.name, &needs]);
+            two_lines(pen, block, colour, [&task.name, &needs]);
         });
     }
     if drawn < queue.length {

@@ -1,6 +1,6 @@
 //! Gangs that hold room member by member: a card for each of two, and arrows for who waits for whom.
 
-use super::model::{Model, job_ink};
+use super::model::{Model, job_colour};
 use super::{bars, bins};
 use crate::numbers::short;
 use crate::subject::Canvas;
@@ -10,7 +10,7 @@ use crate::text::Text;
 use switchyard::order::Sort as _;
 use switchyard::scenario::BatchJob;
 use switchyard::view::BatchStatus;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most members that have a tile.
 const TILES: usize = 16;
@@ -23,7 +23,7 @@ struct Gang {
     is_waiting: bool,
 }
 
-pub fn draw(pen: &mut Pen, model: &Model, canvas: &Canvas) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
     let (area, gangs) = (canvas.area, shown(model));
     let has_arcs = !canvas.is_narrow() && !canvas.is_low();
     let (middle, cards) = if canvas.is_narrow() {
@@ -46,7 +46,7 @@ pub fn draw(pen: &mut Pen, model: &Model, canvas: &Canvas) {
                 draw_arc(pen, model, [gang, other], [cards[place], cards[1 - place]]);
             } else if canvas.is_narrow() {
                 let (ends, y) = ([cards[0].right() + 2.0, cards[1].x - 2.0], y + height / 2.0 + 20.0 * place as f64);
-                arrow(pen, (ends[place], y - 10.0), (ends[1 - place], y - 10.0), job_ink(gang.job));
+                arrow(pen, (ends[place], y - 10.0), (ends[1 - place], y - 10.0), job_colour(gang.job));
             }
         });
     }
@@ -70,36 +70,36 @@ fn shown(model: &Model) -> Vec<Gang> {
 }
 
 /// From one card to the other: above the bins to the right, below them to the left.
-fn draw_arc(pen: &mut Pen, model: &Model, [gang, other]: [&Gang; 2], [from, to]: [Area; 2]) {
-    let (ink, start, end) = (job_ink(gang.job), from.middle().0, to.middle().0);
+fn draw_arc(pen: &mut SvgBuilder, model: &Model, [gang, other]: [&Gang; 2], [from, to]: [Area; 2]) {
+    let (colour, start, end) = (job_colour(gang.job), from.middle().0, to.middle().0);
     let (edge, y) =
         if start < end { (from.y - 2.0, from.y - 40.0) } else { (from.bottom() + 2.0, from.bottom() + 40.0) };
-    let (look, bend) = (Look::line(ink, 2.5), if start < end { 24.0 } else { -24.0 });
+    let (look, bend) = (Style::line(colour, 2.5), if start < end { 24.0 } else { -24.0 });
     pen.curve([(start, edge), (start, y), (start, y), (start + bend, y)], look);
     pen.line([start + bend, y, end - bend, y], look);
     pen.curve([(end - bend, y), (end, y), (end, y), (end, edge - bend / 4.0)], look);
-    pen.polyline(&[(end - 6.0, edge - bend / 2.0), (end, edge), (end + 6.0, edge - bend / 2.0)], Look::fill(ink));
+    pen.polyline(&[(end - 6.0, edge - bend / 2.0), (end, edge), (end + 6.0, edge - bend / 2.0)], Style::fill(colour));
     let [waiter, holder] = [gang, other].map(|gang| Font::bold(12.0).cut(&model.job_name(gang.job), 100.0));
-    pill(pen, ((start + end) / 2.0, y), ink, &model.lang.fill(Text::PackingWaitsFor, &[&waiter, &holder]));
+    pill(pen, ((start + end) / 2.0, y), colour, &model.lang.fill(Text::PackingWaitsFor, &[&waiter, &holder]));
 }
 
-fn draw_card(pen: &mut Pen, model: &Model, gang: &Gang, area: Area, unit: f64) {
-    let (lang, ink, job) = (model.lang, job_ink(gang.job), &model.jobs()[gang.job]);
-    pen.rect(area.inset(1.0, 1.0), 10.0, Look::fill(Ink::Panel).edge(ink, 2.0));
+fn draw_card(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit: f64) {
+    let (lang, colour, job) = (model.lang, job_colour(gang.job), &model.jobs()[gang.job]);
+    pen.rect(area.inset(1.0, 1.0), 10.0, Style::fill(Colour::Panel).edge(colour, 2.0));
     let is_roomy = area.width >= 220.0 && area.height >= 200.0;
     let (head, mut rest) =
         area.inset(if is_roomy { 18.0 } else { 9.0 }, if is_roomy { 16.0 } else { 7.0 }).split_top(20.0, 4.0);
     let (status, kind) = match gang.is_waiting {
-        true => (lang.say(Text::PackingBlocked).to_owned(), Type::new(12.0, Ink::Bad).bold().end()),
+        true => (lang.translate(Text::PackingBlocked).to_owned(), TextStyle::new(12.0, Colour::Bad).bold().end()),
         false => (Font::plain(12.0).cut(&bars::status(lang, job), 0.6 * head.width), small().end()),
     };
     pen.text(head.right(), head.y + 15.0, kind, &status);
-    let title = Type { ink, size: if is_roomy { 20.0 } else { 14.0 }, ..name() };
+    let title = TextStyle { colour, size: if is_roomy { 20.0 } else { 14.0 }, ..name() };
     let room = head.width - width(kind, &status) - 4.0;
     label(pen, (head.x, head.y + 15.0), title, room, &lang.fill(Text::PackingJob, &[&model.job_name(gang.job)]));
     if area.height >= 130.0 {
         let rule = lang.fill(Text::PackingRule, &[&gang.members.to_string()]);
-        let kind = Type::new(if is_roomy { 14.0 } else { 12.0 }, Ink::Soft);
+        let kind = TextStyle::new(if is_roomy { 14.0 } else { 12.0 }, Colour::Soft);
         for line in Font::plain(kind.size).wrap(&rule, rest.width, 3) {
             pen.text(rest.x, rest.y + kind.size, kind, &line);
             rest = rest.split_top(kind.size + 4.0, 0.0).1;
@@ -113,37 +113,39 @@ fn draw_card(pen: &mut Pen, model: &Model, gang: &Gang, area: Area, unit: f64) {
     }
 }
 
-fn draw_tiles(pen: &mut Pen, gang: &Gang, status: BatchStatus, area: Area) {
-    let (ink, tiles) = (job_ink(gang.job), gang.members.min(TILES));
+fn draw_tiles(pen: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area) {
+    let (colour, tiles) = (job_colour(gang.job), gang.members.min(TILES));
     for place in 0..tiles {
         let (look, text) = match status {
-            BatchStatus::Running | BatchStatus::Done if !gang.is_waiting => (Look::fill(ink), Ink::OnClass),
-            _ if (place + 1) * gang.members <= gang.held * tiles => (Look::fill(ink).thin(0.18).edge(ink, 1.5), ink),
-            _ => (Look::line(ink, 1.2).dash("3 3"), ink),
+            BatchStatus::Running | BatchStatus::Done if !gang.is_waiting => (Style::fill(colour), Colour::OnClass),
+            _ if (place + 1) * gang.members <= gang.held * tiles => {
+                (Style::fill(colour).thin(0.18).edge(colour, 1.5), colour)
+            }
+            _ => (Style::line(colour, 1.2).dash("3 3"), colour),
         };
         let tile = area.cell(place, [tiles, 1], 3.0);
         pen.rect(tile, 4.0, look);
         if tiles == gang.members {
-            inside(pen, tile, Type::new(12.0, text).bold(), &[&(place + 1).to_string()]);
+            inside(pen, tile, TextStyle::new(12.0, text).bold(), &[&(place + 1).to_string()]);
         }
     }
 }
 
 /// The counts, and below them the members without room, as high as they would be in a bin.
-fn draw_lack(pen: &mut Pen, model: &Model, gang: &Gang, area: Area, unit: f64) {
-    let (lang, ink, lacks) = (model.lang, job_ink(gang.job), gang.members.saturating_sub(gang.held));
-    let (kind, y) = (Type::new(if area.width >= 180.0 { 15.0 } else { 12.0 }, Ink::Text).bold(), area.y + 14.0);
+fn draw_lack(pen: &mut SvgBuilder, model: &Model, gang: &Gang, area: Area, unit: f64) {
+    let (lang, colour, lacks) = (model.lang, job_colour(gang.job), gang.members.saturating_sub(gang.held));
+    let (kind, y) = (TextStyle::new(if area.width >= 180.0 { 15.0 } else { 12.0 }, Colour::Text).bold(), area.y + 14.0);
     label(pen, (area.x, y), kind, area.width / 2.0, &lang.fill(Text::PackingHolds, &[&gang.held.to_string()]));
     let lacking = lang.fill(Text::PackingLacks, &[&lacks.to_string()]);
-    label(pen, (area.right(), y), Type { ink: Ink::Bad, ..kind.end() }, area.width / 2.0, &lacking);
+    label(pen, (area.right(), y), TextStyle { colour: Colour::Bad, ..kind.end() }, area.width / 2.0, &lacking);
     let (height, blocks) = (gang.processors * unit, lacks.min(6));
     if height > area.height - 24.0 {
         return;
     }
     for place in 0..blocks {
         let block = Area { y: area.bottom() - height, height, ..area }.cell(place, [blocks.max(2), 1], 6.0);
-        pen.rect(block, 5.0, Look::line(ink, 1.5).dash("5 3"));
+        pen.rect(block, 5.0, Style::line(colour, 1.5).dash("5 3"));
         let member = format!("{} {}", model.job_name(gang.job), gang.held + place + 1);
-        bins::two_lines(pen, block, ink, [&member, &lang.fill(Text::PackingNeeds, &[&short(gang.processors, 1)])]);
+        bins::two_lines(pen, block, colour, [&member, &lang.fill(Text::PackingNeeds, &[&short(gang.processors, 1)])]);
     }
 }

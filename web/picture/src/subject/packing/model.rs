@@ -9,7 +9,7 @@ use switchyard::scenario::{GangAdmission, Scenario};
 use switchyard::session::Session;
 use switchyard::view::{BatchJobView, GangView, Health, SHOWN, TaskView, WorkerView};
 use switchyard::world::World;
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
 /// Amounts are whole thousandths, so a smaller difference is one of rounding.
 pub const SLACK: f64 = 1e-4;
@@ -103,12 +103,12 @@ impl<'a> Model<'a> {
     }
 
     /// A task has the colour of its job, else of its tenant where tenants matter, else of its class.
-    pub fn ink(&self, task: TaskId, class: ClassId) -> Ink {
+    pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
         let tenant = || self.world.width_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
         match self.world.job_task(task).map(|task| task.place()[0]) {
-            Some(job) => job_ink(job),
-            None if !self.jobs().is_empty() => Ink::Strong,
-            None => tenant().map_or(Ink::class(class.0), |(_, tenant)| tenant_ink(tenant)),
+            Some(job) => job_colour(job),
+            None if !self.jobs().is_empty() => Colour::Strong,
+            None => tenant().map_or(Colour::class(class.0), |(_, tenant)| tenant_colour(tenant)),
         }
     }
 
@@ -140,12 +140,12 @@ impl<'a> Model<'a> {
     }
 }
 
-pub fn job_ink(job: usize) -> Ink {
-    Ink::class(job as u16)
+pub fn job_colour(job: usize) -> Colour {
+    Colour::class(job as u16)
 }
 
-pub fn tenant_ink(tenant: usize) -> Ink {
-    tenant.checked_sub(1).map_or(Ink::Strong, |named| Ink::class(named as u16))
+pub fn tenant_colour(tenant: usize) -> Colour {
+    tenant.checked_sub(1).map_or(Colour::Strong, |named| Colour::class(named as u16))
 }
 
 pub fn fits(demand: [f64; 3], room: [f64; 3]) -> bool {

@@ -13,8 +13,8 @@ use crate::ticks;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::TaskId;
 use switchyard::order::Sort as _;
-use switchyard::view::{Outcome, Span, Stretch, TaskView};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard::view::{Outcome, Span, TaskPhase, TaskView};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// Between so many and twice so many of the last spans are laid out: bars move only when the first of them changes.
 const SPANS: usize = 300;
@@ -28,7 +28,7 @@ pub struct Bar {
     /// The processors that it may take, counted over all nodes, and then those that it has.
     pub pieces: Vec<(f64, f64)>,
     processors: f64,
-    ink: Ink,
+    colour: Colour,
     /// The name of whom it is reserved for.
     pub reserved: Option<String>,
     was_preempted: bool,
@@ -38,7 +38,7 @@ pub fn is_readable(model: &Model) -> bool {
     (1..=12).contains(&model.frame.view.workers.len())
 }
 
-pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let (inner, now) = (card(pen, area).inset(-4.0, -4.0), model.frame.view.now);
     let (bars, workers) = (bars(model), &model.frame.view.workers);
     let top: f64 = workers.iter().map(|node| node.capacity[0]).sum();
@@ -52,16 +52,16 @@ pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
     let visible: Vec<_> = bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
     let pieces = visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
     pieces.rev().take(PIECES).for_each(|(bar, piece)| draw_piece(pen, model, scale, bar, piece));
-    let (x, word) = (scale.x(now), model.lang.say(Text::PackingNow));
-    pen.line([x, plot.y - 4.0, x, plot.bottom()], Look::line(Ink::Text, 1.5));
+    let (x, word) = (scale.x(now), model.lang.translate(Text::PackingNow));
+    pen.line([x, plot.y - 4.0, x, plot.bottom()], Style::line(Colour::Text, 1.5));
     if model.is_planned() {
         pen.text(x.min(inner.right() - width(small(), word) / 2.0), plot.y - 8.0, small().middle(), word);
     }
-    let title = model.lang.say(Text::PackingOverTime);
+    let title = model.lang.translate(Text::PackingOverTime);
     label(pen, (inner.x, inner.y + 12.0), heading(), inner.width, title);
     let key = match () {
-        () if model.is_planned() => model.lang.say(Text::PackingPlanKey),
-        () if visible.iter().any(|bar| bar.was_preempted) => model.lang.say(Text::PackingPreemptedKey),
+        () if model.is_planned() => model.lang.translate(Text::PackingPlanKey),
+        () if visible.iter().any(|bar| bar.was_preempted) => model.lang.translate(Text::PackingPreemptedKey),
         () => "",
     };
     if width(heading(), title) + width(small(), key) + 12.0 < inner.width {
@@ -74,15 +74,15 @@ pub fn bars(model: &Model) -> Vec<Bar> {
     let (view, mut offsets) = (&model.frame.view, vec![0.0]);
     view.workers.iter().for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[0]));
     let bar = |task, class, node: usize, (start, end), processors| {
-        let (ink, pieces) = (model.ink(task, class), vec![(*offsets.get(node)?, *offsets.get(node + 1)?)]);
-        Some(Bar { task, start, end, pieces, processors, ink, reserved: None, was_preempted: false })
+        let (colour, pieces) = (model.colour(task, class), vec![(*offsets.get(node)?, *offsets.get(node + 1)?)]);
+        Some(Bar { task, start, end, pieces, processors, colour, reserved: None, was_preempted: false })
     };
     let (all, mut bars) = (spans(model), Vec::new());
     let is_running = |span: &Span| {
         model.frame.worker(span.node).is_some_and(|node| node.running.iter().any(|task| task.id == span.task))
     };
     for span in
-        all[all.len().saturating_sub(SPANS) / SPANS * SPANS..].iter().filter(|span| span.stretch == Stretch::Run)
+        all[all.len().saturating_sub(SPANS) / SPANS * SPANS..].iter().filter(|span| span.stretch == TaskPhase::Run)
     {
         let Some(end) = span.end.filter(|end| *end < view.now || *end == view.now && !is_running(span)) else {
             continue;
@@ -155,13 +155,13 @@ fn span(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
     (Time(view.now.0.saturating_sub(back)), view.now + Duration(if model.is_planned() { back / 2 } else { 0 }))
 }
 
-fn draw_axes(pen: &mut Pen, model: &Model, scale: Scale, left: f64) {
+fn draw_axes(pen: &mut SvgBuilder, model: &Model, scale: Scale, left: f64) {
     let (plot, workers, mut below) = (scale.area, &model.frame.view.workers, 0.0);
-    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Look::line(Ink::Strong, 1.0));
+    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
     for node in workers {
         let (bottom, top) = (scale.y(below), scale.y(below + node.capacity[0]));
         below += node.capacity[0];
-        pen.line([plot.x, top, plot.right(), top], Look::line(Ink::Strong, 1.0).pale(0.5));
+        pen.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).pale(0.5));
         if workers.len() == 1 {
             pen.text(plot.x - 6.0, top + 8.0, small().end(), &short(below, 1));
             pen.text(plot.x - 6.0, bottom, small().end(), "0");
@@ -171,7 +171,7 @@ fn draw_axes(pen: &mut Pen, model: &Model, scale: Scale, left: f64) {
     }
 }
 
-fn draw_piece(pen: &mut Pen, model: &Model, scale: Scale, bar: &Bar, piece: usize) {
+fn draw_piece(pen: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piece: usize) {
     let ((from, to), now) = (bar.pieces[piece], model.frame.view.now);
     let between = |start, end| {
         let area = Area::new(scale.x(start), scale.y(to), scale.x(end) - scale.x(start), scale.y(from) - scale.y(to));
@@ -180,19 +180,23 @@ fn draw_piece(pen: &mut Pen, model: &Model, scale: Scale, bar: &Bar, piece: usiz
     let (past, future) =
         (between(bar.start, bar.end.min(now).max(bar.start)), between(bar.start.max(now), bar.end.max(now)));
     if let Some(name) = &bar.reserved {
-        pen.rect(future, 3.0, Look::fill(bar.ink).thin(0.06).edge(bar.ink, 1.5).dash("5 3"));
-        return super::bins::two_lines(pen, future, bar.ink, [name, model.lang.say(Text::PackingReserved)]);
+        pen.rect(future, 3.0, Style::fill(bar.colour).thin(0.06).edge(bar.colour, 1.5).dash("5 3"));
+        return super::bins::two_lines(pen, future, bar.colour, [name, model.lang.translate(Text::PackingReserved)]);
     }
     if bar.end > now {
-        pen.rect(future, 2.0, Look::fill(bar.ink).thin(0.25));
+        pen.rect(future, 2.0, Style::fill(bar.colour).thin(0.25));
     }
-    pen.rect(past, 2.0, Look::fill(bar.ink));
+    pen.rect(past, 2.0, Style::fill(bar.colour));
     if bar.was_preempted {
-        pen.rect(Area { x: past.right() - 4.0, width: 4.0, ..past }, 0.0, Look::fill(Ink::Bad).edge(Ink::Panel, 1.0));
+        pen.rect(
+            Area { x: past.right() - 4.0, width: 4.0, ..past },
+            0.0,
+            Style::fill(Colour::Bad).edge(Colour::Panel, 1.0),
+        );
     }
-    let (area, ink) = if past.width >= future.width { (past, Ink::OnClass) } else { (future, Ink::Text) };
+    let (area, colour) = if past.width >= future.width { (past, Colour::OnClass) } else { (future, Colour::Text) };
     if area.width >= 24.0 && area.height >= 11.0 {
-        let kind = Type::new(if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 }, ink).bold();
+        let kind = TextStyle::new(if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 }, colour).bold();
         inside(pen, area, kind, &[&model.world.task_name(bar.task)]);
     }
 }

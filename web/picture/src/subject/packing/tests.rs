@@ -6,7 +6,7 @@ use crate::subject::check::{self, DESK, Drawn};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::view::Span;
 
 fn at(key: &str, seconds: f64) -> Frame {
@@ -31,7 +31,7 @@ fn every_scenario_can_be_read() {
         "{version: 1, until: 5s, nodes: [{count: 45, cpu: 2}], policies: {binding: late}, script: [{at: 0s, remove_node: w1}],
           batch: {gangs: one_by_one, jobs: [{name: too large for this cluster, arrival: 1s, stages: [{tasks: 90, gang: 90, service: {fixed: 1s}}]}]}}",
     ];
-    check::assert_is_sound(Subject::Packing, &edges);
+    check::assert_is_sound(PictureKind::Packing, &edges);
 }
 
 #[test]

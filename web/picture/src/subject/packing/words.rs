@@ -6,7 +6,7 @@ use crate::frame::Frame;
 use crate::numbers::{length, percent, seconds, short};
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::headline;
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use switchyard::clock::{SECOND, Time};
 use switchyard::order::Sort as _;
 use switchyard::progress::Cause;
@@ -18,13 +18,13 @@ use switchyard_diagram::svg::Font;
 const NEWS: u64 = 10_000_000;
 const REACH: usize = 400;
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
     let told = stuck(&model).or_else(|| frame.view.over.then(|| result(&model)));
     told.or_else(|| holding(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
         let said = reservation(&model).or_else(|| shares(&model)).or_else(|| misfit(&model));
-        Story { said: said.unwrap_or_else(|| placement(&model)), more: state(&model) }
+        StageCaption { said: said.unwrap_or_else(|| placement(&model)), more: state(&model) }
     })
 }
 
@@ -65,13 +65,13 @@ fn holds(model: &Model, gang: &GangView) -> String {
 }
 
 /// The core's search for what is stuck goes over all tasks, so it is asked only when nothing more may happen.
-fn stuck(model: &Model) -> Option<Story> {
+fn stuck(model: &Model) -> Option<StageCaption> {
     let (lang, view) = (model.lang, &model.frame.view);
     let is_still = view.over || view.tally.running == 0 && holders(model).count() > 1;
     let unfinished = is_still.then(|| model.world.progress().unfinished)?.filter(|it| it.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
         let said = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
-        return view.over.then(|| Story { said, more: unfinished_sentence(lang, &unfinished) });
+        return view.over.then(|| StageCaption { said, more: unfinished_sentence(lang, &unfinished) });
     }
     let mut jobs: Vec<_> = holders(model).map(GangView::job).collect();
     jobs.order_by(Ord::cmp);
@@ -81,30 +81,33 @@ fn stuck(model: &Model) -> Option<Story> {
     let held = holders(model).map(|gang| gang.holds().len() as f64 * gang.demand()[0]).sum();
     let values = [moment(unfinished.since), names, short(held, 1), short(model.capacity(0), 1)];
     let more: Vec<_> = holders(model).take(3).map(|gang| holds(model, gang)).collect();
-    Some(Story { said: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)), more: more.join(" ") })
+    Some(StageCaption {
+        said: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
+        more: more.join(" "),
+    })
 }
 
-fn result(model: &Model) -> Story {
+fn result(model: &Model) -> StageCaption {
     let (lang, view) = (model.lang, &model.frame.view);
     let Some(batch) = &view.metrics.batch else { return result_of_tasks(model) };
     let [done, jobs] = [batch.done as usize, batch.jobs.len()].map(|count| count.to_string());
     if model.topic == Topic::Teams {
         let starved = seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
         let more = lang.fill(Text::PackingWasted, &[&batch.preempted.to_string(), &seconds(batch.wasted)]);
-        return Story { said: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]), more };
+        return StageCaption { said: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]), more };
     }
     let longest = batch.jobs.iter().reduce(|longest, job| if job.wait > longest.wait { job } else { longest });
     let (name, wait) = longest.map_or_else(Default::default, |job| (brief(&model.named(&job.name)), seconds(job.wait)));
-    Story { said: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), more: state(model) }
+    StageCaption { said: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), more: state(model) }
 }
 
-fn result_of_tasks(model: &Model) -> Story {
+fn result_of_tasks(model: &Model) -> StageCaption {
     let (lang, view) = (model.lang, &model.frame.view);
     let (all, busy) = (&view.metrics.all, percent(view.metrics.utilisation));
     let classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
     let listed = |text, value: fn(&Summary) -> String| {
         let each: Vec<_> = classes().map(|it| format!("{} {}", model.named(&it.name), value(&it.metrics))).collect();
-        lang.fill(text, &[&each.join(lang.say(Text::ListComma))])
+        lang.fill(text, &[&each.join(lang.translate(Text::ListComma))])
     };
     let mut more = Vec::new();
     if classes().count() > 1 {
@@ -118,15 +121,16 @@ fn result_of_tasks(model: &Model) -> Story {
     }
     more.extend((view.central.length > 0).then(|| state(model)));
     let said = lang.fill(Text::PackingResult, &[&all.tasks.to_string(), &seconds(all.wait.mean), &busy]);
-    Story { said, more: more.join(" ") }
+    StageCaption { said, more: more.join(" ") }
 }
 
-fn holding(model: &Model) -> Option<Story> {
+fn holding(model: &Model) -> Option<StageCaption> {
     let said: Vec<_> = holders(model).take(2).map(|gang| holds(model, gang)).collect();
-    (!said.is_empty()).then(|| Story { said: said.join(" "), more: model.lang.say(Text::PackingHoldingWhy).to_owned() })
+    (!said.is_empty())
+        .then(|| StageCaption { said: said.join(" "), more: model.lang.translate(Text::PackingHoldingWhy).to_owned() })
 }
 
-fn preemption(model: &Model) -> Option<Story> {
+fn preemption(model: &Model) -> Option<StageCaption> {
     let (frame, lang, trace) = (model.frame, model.lang, model.frame.trace());
     let told = |event: &Event| match &event.kind {
         EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(JobEvent::ShareReclaimed { .. })) => {
@@ -139,7 +143,7 @@ fn preemption(model: &Model) -> Option<Story> {
     };
     let recent = trace.until(frame.view.next).rev().take(REACH);
     let said = recent.take_while(|event| frame.view.now.since(event.at).0 <= NEWS).find_map(told)?;
-    Some(Story { said, more: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]) })
+    Some(StageCaption { said, more: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]) })
 }
 
 fn reservation(model: &Model) -> Option<String> {
@@ -170,7 +174,8 @@ fn shares(model: &Model) -> Option<String> {
     let (lang, rows) = (model.lang, bars::of(model).rows);
     let each = rows.iter().take(4).map(|row| format!("{} {}", brief(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
-    guarantee(model).or_else(|| Some(lang.fill(text, &[&each.collect::<Vec<_>>().join(lang.say(Text::ListComma))])))
+    guarantee(model)
+        .or_else(|| Some(lang.fill(text, &[&each.collect::<Vec<_>>().join(lang.translate(Text::ListComma))])))
 }
 
 /// A team that waits for less than it is guaranteed, else the innermost one that holds more.

@@ -63,7 +63,7 @@ pub struct Link {
 
 /// What happened last. Numbers are places in [`Decree::attempts`].
 #[derive(Clone, Copy)]
-pub enum News {
+pub enum LastEvent {
     Prepared(usize),
     Proposed(usize),
     Refused(usize, ReplicaId, Ballot),
@@ -77,7 +77,7 @@ pub enum News {
 pub struct Decree {
     /// In the order in which they were started.
     pub attempts: Vec<Attempt>,
-    pub news: Option<News>,
+    pub news: Option<LastEvent>,
     pub majority: usize,
     /// True when earlier ballots of the latest decree may be beyond [`REACH`].
     pub is_cut: bool,
@@ -167,7 +167,7 @@ impl Decree {
                 link
             }
             (EventKind::ReplicaCrashed { .. } | EventKind::NetworkCut { .. } | EventKind::NetworkHealed, _) => {
-                self.news = Some(News::Fault(event.seq));
+                self.news = Some(LastEvent::Fault(event.seq));
                 None
             }
             _ => None,
@@ -194,7 +194,7 @@ impl Decree {
                 attempt.refused[phase] = attempt.refused[phase].with(node);
                 attempt.outbid_by.get_or_insert(promised);
                 if attempt.decree == self.latest && !is_fresh {
-                    self.news = Some(News::Refused(link.attempt, node, promised));
+                    self.news = Some(LastEvent::Refused(link.attempt, node, promised));
                 }
                 return Some(Link { reports: Some(promised), ..link });
             }
@@ -232,7 +232,7 @@ impl Decree {
             index,
         });
         if decree >= self.latest {
-            (self.latest, self.news) = (decree, Some(News::Prepared(place)));
+            (self.latest, self.news) = (decree, Some(LastEvent::Prepared(place)));
         }
         Link { seq: event.seq, attempt: place, phase: 0, reports: None }
     }
@@ -266,7 +266,7 @@ impl Decree {
         let Attempt { proposer, phase: 0, refused, decree, .. } = self.attempts[place] else { return };
         self.attempts[place].phase = 1;
         if decree == self.latest {
-            self.news = Some(News::Proposed(place));
+            self.news = Some(LastEvent::Proposed(place));
         }
         if !refused[1].contains(proposer) {
             self.agree(place, 1, proposer, at);
@@ -279,14 +279,14 @@ impl Decree {
         if attempt.agreed[1].len() >= self.majority && attempt.chosen_at.is_none() {
             attempt.chosen_at = Some(at);
             if attempt.decree == self.latest {
-                self.news = Some(News::Chosen(place));
+                self.news = Some(LastEvent::Chosen(place));
             }
         }
     }
 
     fn learn(&mut self, node: ReplicaId, open: usize) {
         if !self.is_known_to(node) && open > self.latest {
-            self.news = Some(News::Learned(node));
+            self.news = Some(LastEvent::Learned(node));
         }
         self.open[node.index()] = self.open[node.index()].max(open);
     }

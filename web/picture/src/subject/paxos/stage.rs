@@ -1,7 +1,7 @@
 //! The layout of proposers and acceptors, and the messages between them.
 
 use super::decree::{Attempt, Decree};
-use super::nodes::{self, ink};
+use super::nodes::{self, colour};
 use super::words;
 use crate::subject::Canvas;
 use crate::subject::parts::{heading, inside, label, small, width};
@@ -9,7 +9,7 @@ use crate::text::Text;
 use switchyard::ids::ReplicaId;
 use switchyard::trace::{MessageKind, Site};
 use switchyard::view::MessageView;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The most messages that are drawn.
 const MESSAGES_MAX: usize = 40;
@@ -27,7 +27,7 @@ struct Seat {
     lane: Area,
 }
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, decree: &Decree, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
     let proposers = proposers(decree, if canvas.is_narrow() { 3 } else { 4 });
     let count = proposers.len().max(2);
     let (cards, seats) =
@@ -63,7 +63,7 @@ fn proposers(decree: &Decree, most: usize) -> Vec<&Attempt> {
 }
 
 /// Acceptors in a column, with proposers on both sides.
-fn in_columns(pen: &mut Pen, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<Seat>) {
+fn in_columns(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<Seat>) {
     let count = canvas.frame.view.control.len();
     let across = (0.23 * area.width).clamp(176.0, 230.0);
     let column = Area::new(area.middle().0 - across / 2.0, area.y + 20.0, across, area.height - 20.0);
@@ -74,10 +74,10 @@ fn in_columns(pen: &mut Pen, canvas: &Canvas, area: Area, proposers: usize) -> (
     match cards.first().filter(|card| nodes::is_flat(**card)) {
         Some(card) => {
             for (field, text) in nodes::fields(*card).into_iter().zip(nodes::FIELDS) {
-                pen.text(field.middle().0, area.y + 13.0, small().middle(), canvas.say(text));
+                pen.text(field.middle().0, area.y + 13.0, small().middle(), canvas.translate(text));
             }
         }
-        None => pen.text(area.middle().0, area.y + 12.0, heading().middle(), canvas.say(Text::PaxosAcceptors)),
+        None => pen.text(area.middle().0, area.y + 12.0, heading().middle(), canvas.translate(Text::PaxosAcceptors)),
     }
     let own = (0.15 * area.width).clamp(112.0, 150.0);
     let seat = |place: usize| {
@@ -100,7 +100,7 @@ fn in_columns(pen: &mut Pen, canvas: &Canvas, area: Area, proposers: usize) -> (
 }
 
 /// Proposers in a row above the acceptors.
-fn in_rows(pen: &mut Pen, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<Seat>) {
+fn in_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, proposers: usize) -> (Vec<Area>, Vec<Seat>) {
     let count = canvas.frame.view.control.len();
     let (above, rest) = area.split_top(50.0, 2.0);
     let (lane, below) = rest.split_top(rest.height - if canvas.is_low() { 72.0 } else { 90.0 }, 2.0);
@@ -109,12 +109,12 @@ fn in_rows(pen: &mut Pen, canvas: &Canvas, area: Area, proposers: usize) -> (Vec
     label(
         pen,
         (names.x, names.y + 16.0),
-        Type::new(11.0, Ink::Soft).bold(),
+        TextStyle::new(11.0, Colour::Soft).bold(),
         names.width,
-        canvas.say(Text::PaxosAcceptors),
+        canvas.translate(Text::PaxosAcceptors),
     );
     for (field, text) in cards.first().into_iter().flat_map(|card| nodes::fields(*card)).zip(nodes::FIELDS) {
-        label(pen, (names.x, field.middle().1 + 4.0), small(), names.width, canvas.say(text));
+        label(pen, (names.x, field.middle().1 + 4.0), small(), names.width, canvas.translate(text));
     }
     let seat = |place| {
         let (room, shift) = (above.cell(place, [proposers, 1], 4.0), 8.0 * place as f64 - 4.0);
@@ -126,14 +126,14 @@ fn in_rows(pen: &mut Pen, canvas: &Canvas, area: Area, proposers: usize) -> (Vec
 }
 
 /// The connections of a proposer: dotted to the acceptor in its own node, and red where they are cut.
-fn links(pen: &mut Pen, canvas: &Canvas, seat: &Seat, proposer: ReplicaId) {
+fn links(pen: &mut SvgBuilder, canvas: &Canvas, seat: &Seat, proposer: ReplicaId) {
     let view = &canvas.frame.view;
     for (node, end) in view.control.iter().zip(&seat.ends) {
         let (here, there) = (Site::Control(proposer), Site::Control(node.id));
         let look = match () {
-            () if node.id == proposer => Look::line(ink(proposer), 2.0).dash("1 5").pale(0.7),
-            () if view.cuts.contains(&(here, there)) => Look::line(Ink::Bad, 1.5).dash("8 8"),
-            () => Look::line(Ink::Link, 1.0).pale(0.3),
+            () if node.id == proposer => Style::line(colour(proposer), 2.0).dash("1 5").pale(0.7),
+            () if view.cuts.contains(&(here, there)) => Style::line(Colour::Bad, 1.5).dash("8 8"),
+            () => Style::line(Colour::Link, 1.0).pale(0.3),
         };
         pen.line([seat.port.0, seat.port.1, end.0, end.1], look);
     }
@@ -144,7 +144,7 @@ struct Label {
     way: [Point; 2],
     done: f64,
     lane: Area,
-    ink: Ink,
+    colour: Colour,
     is_request: bool,
     /// With what it carries and without, and a note.
     texts: [String; 3],
@@ -152,7 +152,7 @@ struct Label {
 
 /// Draws the arrow of a message.
 fn way(
-    pen: &mut Pen,
+    pen: &mut SvgBuilder,
     canvas: &Canvas,
     decree: &Decree,
     message: &MessageView,
@@ -168,23 +168,26 @@ fn way(
     let seat = &seats[proposers.iter().position(|attempt| attempt.proposer == proposer)?];
     let end = *seat.ends.get(acceptor.index())?;
     let way = if is_request { [seat.port, end] } else { [end, seat.port] };
-    let ink = if message.granted == Some(false) { Ink::Bad } else { ink(proposer) };
+    let colour = if message.granted == Some(false) { Colour::Bad } else { colour(proposer) };
     pen.line(
         [way[0].0, way[0].1, way[1].0, way[1].1],
-        Look::line(ink, 1.8).dash(if message.lost { "3 5" } else { "" }),
+        Style::line(colour, 1.8).dash(if message.lost { "3 5" } else { "" }),
     );
-    pen.head(way[0], way[1], ink);
+    pen.head(way[0], way[1], colour);
     let done = canvas.frame.view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
     let texts = words::message(canvas.frame, canvas.lang, decree, decree.link(message.id)?, name.name());
-    Some(Label { way, done: done.min(1.0), lane: seat.lane, ink, is_request, texts })
+    Some(Label { way, done: done.min(1.0), lane: seat.lane, colour, is_request, texts })
 }
 
 impl Label {
     /// Where the message is, or as near as other labels allow; a dot if there is no room.
-    fn draw(&self, pen: &mut Pen, taken: &mut Vec<Area>) {
+    fn draw(&self, pen: &mut SvgBuilder, taken: &mut Vec<Area>) {
         let (is_roomy, [from, to], lane) = (self.lane.height > 300.0 && self.lane.width > 200.0, self.way, self.lane);
-        let kind =
-            Type::new(if is_roomy { 14.0 } else { 11.0 }, if self.is_request { Ink::OnTerm } else { self.ink }).bold();
+        let kind = TextStyle::new(
+            if is_roomy { 14.0 } else { 11.0 },
+            if self.is_request { Colour::OnTerm } else { self.colour },
+        )
+        .bold();
         let room = if lane.width > lane.height && !is_roomy { lane.width / 3.0 } else { lane.width };
         let text = self.texts[..2].iter().find(|text| width(kind, text) + 12.0 <= room).unwrap_or(&self.texts[1]);
         let note =
@@ -200,16 +203,20 @@ impl Label {
         let is_free = |area: &Area| whole.0 <= lane.width && !taken.iter().any(|other| other.meets(*area));
         let Some(area) = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4].map(place).into_iter().find(is_free) else {
             let (x, y) = at(self.done);
-            return pen.circle(x, y, 4.0, Look::fill(self.ink));
+            return pen.circle(x, y, 4.0, Style::fill(self.colour));
         };
         taken.push(area);
         let pill = Area::around((area.middle().0, area.y + high / 2.0), across, high);
-        pen.rect(pill, high / 2.0, Look::fill(if self.is_request { self.ink } else { Ink::Panel }).edge(self.ink, 1.5));
+        pen.rect(
+            pill,
+            high / 2.0,
+            Style::fill(if self.is_request { self.colour } else { Colour::Panel }).edge(self.colour, 1.5),
+        );
         inside(pen, pill, kind, &[text]);
         if let Some(note) = note {
             let room = Area::around((area.middle().0, area.bottom() - 7.0), 0.9 * width(small(), note), 14.0);
-            pen.rect(room, 4.0, Look::fill(Ink::Stage));
-            pen.text(area.middle().0, area.bottom() - 3.0, Type::new(12.0, self.ink).middle(), note);
+            pen.rect(room, 4.0, Style::fill(Colour::Stage));
+            pen.text(area.middle().0, area.bottom() - 3.0, TextStyle::new(12.0, self.colour).middle(), note);
         }
     }
 }

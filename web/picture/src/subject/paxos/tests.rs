@@ -7,7 +7,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::consensus::{Datum, paxos};
 use switchyard::scenario::Scenario;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 
 const BUSY: &str = "version: 1
 until: 1s
@@ -40,7 +40,7 @@ fn outcome(scenario: Scenario) -> (usize, bool) {
 
 #[test]
 fn the_picture_is_sound() {
-    check::assert_is_sound(Subject::Paxos, &[BUSY, CROWD, ALONE, paxos::PROFILE.mistakes[1].example]);
+    check::assert_is_sound(PictureKind::Paxos, &[BUSY, CROWD, ALONE, paxos::PROFILE.mistakes[1].example]);
 }
 
 #[test]

@@ -1,19 +1,19 @@
 //! The caption and the description of a decree.
 
-use super::decree::{Attempt, Decree, Link, News, Value};
+use super::decree::{Attempt, Decree, LastEvent, Link, Value};
 use crate::frame::{Frame, Side};
 use crate::numbers::length;
 use crate::text::{Lang, Text, unfinished_sentence};
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use crate::wording::{headline, vocabulary};
 use switchyard::clock::Time;
 use switchyard::consensus::{Ballot, Datum};
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let decree = Decree::of(frame);
     if let Some(said) = violation(frame, lang, &decree) {
-        return Story { said, more: vocabulary::mistake(&frame.view, lang).unwrap_or_default().to_owned() };
+        return StageCaption { said, more: vocabulary::mistake(&frame.view, lang).unwrap_or_default().to_owned() };
     }
     let count = decree.ballots().count().to_string() + if decree.is_cut { "+" } else { "" };
     let since_start = |at: Time| length(at.since(Time::ZERO));
@@ -29,7 +29,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
         }
         (_, Some(said)) if frame.view.over => said,
         _ if frame.view.over => lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count]),
-        _ => news(frame, lang, &decree).unwrap_or_else(|| lang.say(Text::PaxosSaysIdle).to_owned()),
+        _ => news(frame, lang, &decree).unwrap_or_else(|| lang.translate(Text::PaxosSaysIdle).to_owned()),
     };
     let (all, outbid) =
         (frame.view.control.len().to_string(), decree.ballots().filter(|it| it.outbid_by.is_some()).count());
@@ -43,14 +43,14 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
         (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
         _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &all]),
     };
-    Story { said, more }
+    StageCaption { said, more }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let decree = Decree::of(frame);
-    let mut sentences = Vec::from(verdict(frame, lang, &decree).1.map(|text| text + lang.say(Text::FullStop)));
+    let mut sentences = Vec::from(verdict(frame, lang, &decree).1.map(|text| text + lang.translate(Text::FullStop)));
     for node in &frame.view.control {
-        let ([promised, accepted], nothing) = (decree.state(node), || lang.say(Text::PaxosNothing).to_owned());
+        let ([promised, accepted], nothing) = (decree.state(node), || lang.translate(Text::PaxosNothing).to_owned());
         let accepted = accepted.map_or_else(nothing, |ballot| proposal(frame, lang, &decree, ballot));
         let promised = promised.map_or_else(nothing, |ballot| ballot.to_string());
         sentences.push(lang.fill(Text::PaxosHolds, &[&node.name, &promised, &accepted]));
@@ -74,25 +74,25 @@ fn news(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
         (attempt, frame.replica_name(attempt.proposer), attempt.ballot.to_string(), value(frame, lang, attempt.value))
     };
     Some(match decree.news? {
-        News::Prepared(place) => lang.fill(Text::PaxosSaysPrepared, &[&about(place).1, &about(place).2]),
-        News::Proposed(place) => {
+        LastEvent::Prepared(place) => lang.fill(Text::PaxosSaysPrepared, &[&about(place).1, &about(place).2]),
+        LastEvent::Proposed(place) => {
             let (attempt, proposer, ballot, value) = about(place);
             let text = if attempt.adopted.is_some() { Text::PaxosSaysAdopted } else { Text::PaxosSaysProposed };
             lang.fill(text, &[&proposer, &ballot, &value, &attempt.adopted.unwrap_or_default().to_string()])
         }
-        News::Refused(place, node, promised) => {
+        LastEvent::Refused(place, node, promised) => {
             lang.fill(Text::PaxosSaysRefused, &[&frame.replica_name(node), &about(place).2, &promised.to_string()])
         }
-        News::Chosen(place) => {
+        LastEvent::Chosen(place) => {
             let (attempt, _, ballot, value) = about(place);
             let acceptors = vocabulary::datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
             lang.fill(Text::PaxosSaysChosen, &[&value, &acceptors, &ballot])
         }
-        News::Learned(node) => {
+        LastEvent::Learned(node) => {
             let chosen = decree.ballots().rfind(|attempt| attempt.chosen_at.is_some())?;
             lang.fill(Text::PaxosSaysLearned, &[&frame.replica_name(node), &value(frame, lang, chosen.value)])
         }
-        News::Fault(seq) => headline(frame, lang, frame.trace().get(seq)?),
+        LastEvent::Fault(seq) => headline(frame, lang, frame.trace().get(seq)?),
     })
 }
 
@@ -107,30 +107,30 @@ fn knowing(frame: &Frame, decree: &Decree) -> String {
 }
 
 /// What is chosen, with a note, and the colour of that.
-pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Ink, [String; 2]) {
+pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 2]) {
     let (all, said) = (frame.view.control.len().to_string(), |it: &Attempt| value(frame, lang, it.value));
     let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &all]);
     match (decree.chosen(), decree.contradiction(), holder(frame)) {
         (Some(first), Some(second), _) => {
-            (Ink::Bad, [lang.fill(Text::PaxosTwoChosen, &[&said(first), &said(second)]), rule])
+            (Colour::Bad, [lang.fill(Text::PaxosTwoChosen, &[&said(first), &said(second)]), rule])
         }
-        _ if frame.view.broken.is_some() => (Ink::Bad, [lang.say(Text::PaxosViolated).to_owned(), rule]),
+        _ if frame.view.broken.is_some() => (Colour::Bad, [lang.translate(Text::PaxosViolated).to_owned(), rule]),
         (Some(chosen), ..) => {
             let known = lang.fill(Text::PaxosKnownTo, &[&knowing(frame, decree), &all]);
-            (Ink::Good, [lang.fill(Text::PaxosChosen, &[&said(chosen)]), known])
+            (Colour::Good, [lang.fill(Text::PaxosChosen, &[&said(chosen)]), known])
         }
         (.., Some((lock, _))) if decree.attempts.is_empty() => {
-            (Ink::Good, [lang.fill(Text::PaxosChosen, &[&value(frame, lang, lock)]), rule])
+            (Colour::Good, [lang.fill(Text::PaxosChosen, &[&value(frame, lang, lock)]), rule])
         }
-        (.., Some(_)) => (Ink::Text, [lang.say(Text::PaxosNext).to_owned(), rule]),
-        _ => (Ink::Text, [lang.say(Text::PaxosUndecided).to_owned(), rule]),
+        (.., Some(_)) => (Colour::Text, [lang.translate(Text::PaxosNext).to_owned(), rule]),
+        _ => (Colour::Text, [lang.translate(Text::PaxosUndecided).to_owned(), rule]),
     }
 }
 
 pub fn value(frame: &Frame, lang: Lang, value: Value) -> String {
     match value {
         Value::Lock(node) => format!("“{}”", frame.replica_name(node)),
-        Value::Commands(_) => format!("“{}”", lang.say(Text::PaxosCommands)),
+        Value::Commands(_) => format!("“{}”", lang.translate(Text::PaxosCommands)),
         Value::Unknown => "“…”".to_owned(),
     }
 }
@@ -147,7 +147,7 @@ pub fn fate(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> St
     match attempt.outbid_by {
         _ if attempt.chosen_at.is_some() => lang.fill(Text::PaxosRungChosen, &[&own]),
         Some(higher) => lang.fill(Text::PaxosRungOutbid, &[&own, &higher.to_string()]),
-        None if attempt.is_late => lang.say(Text::PaxosRungLate).to_owned(),
+        None if attempt.is_late => lang.translate(Text::PaxosRungLate).to_owned(),
         None if attempt.phase == 0 => lang.fill(Text::PaxosRungAsks, &[&own]),
         None => lang.fill(Text::PaxosRungProposes, &[&own, &counts[0], &counts[1]]),
     }
@@ -165,10 +165,10 @@ pub fn message(frame: &Frame, lang: Lang, decree: &Decree, link: Link, name: &st
     let (long, note) = match (name, link.reports) {
         ("Accept", _) => (format!("{short} {own}"), String::new()),
         ("Chosen", _) => return [format!("{name} {own}"), name.to_owned(), String::new()],
-        ("Values", _) => return [name.to_owned(), name.to_owned(), lang.say(Text::PaxosRungLate).to_owned()],
+        ("Values", _) => return [name.to_owned(), name.to_owned(), lang.translate(Text::PaxosRungLate).to_owned()],
         ("Nack", Some(promised)) => (format!("× {short}"), lang.fill(Text::PaxosHas, &[&promised.to_string()])),
         ("Promise", accepted) => {
-            let nothing = || lang.say(Text::PaxosNothing).to_owned();
+            let nothing = || lang.translate(Text::PaxosNothing).to_owned();
             let accepted = accepted.map_or_else(nothing, |ballot| proposal(frame, lang, decree, ballot));
             (short.clone(), lang.fill(Text::PaxosHad, &[&accepted]))
         }

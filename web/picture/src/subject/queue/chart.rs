@@ -12,15 +12,15 @@ use crate::ticks;
 use std::fmt::Write as _;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::ids::{ClassId, TaskId};
-use switchyard::view::{Stretch, TaskDetail, TaskStatus};
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type, number};
+use switchyard::view::{TaskDetail, TaskPhase, TaskStatus};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
 
 const AXIS: f64 = 22.0;
 const ROW_MIN: f64 = 13.0;
 /// The pixels that a bar of a stream has on average, at least.
 const BAR: f64 = 22.0;
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(pen, area);
     let inner = with_figure(pen, canvas, model, if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner });
     let (title, rows) = score::rows(model);
@@ -39,80 +39,86 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
     };
     let strip = Area::new(inner.x + names, inner.y, inner.width - names - side - 8.0, high);
     let scale = Scale { area: strip, span: window(model, strip.width), top: 1.0 };
-    pen.text(inner.x, strip.middle().1 + 5.0, Type::new(13.0, Ink::Text).bold(), "CPU");
+    pen.text(inner.x, strip.middle().1 + 5.0, TextStyle::new(13.0, Colour::Text).bold(), "CPU");
     processor(pen, model, scale);
-    let now = Look::line(Ink::Accent, 1.5);
+    let now = Style::line(Colour::Accent, 1.5);
     pen.line([scale.x(model.past.now), strip.y - 3.0, scale.x(model.past.now), strip.bottom() + 3.0], now);
     if !has_rows {
         return rows.iter().filter_map(|row| row.task).for_each(|detail| estimate(pen, detail, scale));
     }
-    side_title(pen, canvas.say(title), Area::new(strip.right() + 16.0, inner.y, side - 8.0, high + AXIS));
+    side_title(pen, canvas.translate(title), Area::new(strip.right() + 16.0, inner.y, side - 8.0, high + AXIS));
     let below = with_footer(pen, canvas, model, inner.split_top(high, AXIS).1, slots);
     table(pen, model, &rows, (below, slots), scale);
 }
 
 /// The rows, in an area that has so many slots: names before the axis, figures behind it.
-fn table(pen: &mut Pen, model: &Model, rows: &[Row], (area, slots): (Area, usize), scale: Scale) {
+fn table(pen: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area, usize), scale: Scale) {
     let (strip, now) = (scale.area, scale.x(model.past.now));
-    pen.line([now, area.y, now, area.bottom()], Look::line(Ink::Accent, 1.5).pale(0.6));
+    pen.line([now, area.y, now, area.bottom()], Style::line(Colour::Accent, 1.5).pale(0.6));
 
     let most = rows.iter().map(|row| row.value.max(row.mark.unwrap_or(0.0))).fold(1e-9, f64::max);
     for (place, row) in rows.iter().enumerate() {
         let line = area.cell(place, [1, slots], 0.0);
-        let ink = model.ink(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
-        label(pen, (line.x, line.middle().1 + 4.0), Type::new(13.0, ink).bold(), strip.x - area.x - 8.0, &row.name);
+        let colour = model.colour(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
+        label(
+            pen,
+            (line.x, line.middle().1 + 4.0),
+            TextStyle::new(13.0, colour).bold(),
+            strip.x - area.x - 8.0,
+            &row.name,
+        );
         history(pen, model, row, Scale { area: Area { x: strip.x, width: strip.width, ..line }, ..scale });
         let cell = line.split_left(strip.right() - area.x + 16.0, 0.0).1;
         item(pen, &format!("row-{place}"), (cell.x, cell.middle().1), |pen| {
-            row_figure(pen, row, ink, cell.width, most)
+            row_figure(pen, row, colour, cell.width, most)
         });
     }
 }
 
 /// Draws the figure of the run; returns the room that is left.
-fn with_figure(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) -> Area {
+fn with_figure(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) -> Area {
     let score = score::figure(model);
-    let ink = if score.is_bad { Ink::Bad } else { Ink::Text };
+    let colour = if score.is_bad { Colour::Bad } else { Colour::Text };
     if canvas.is_narrow() || area.width < 800.0 && area.height >= 150.0 {
         let (rest, line) = area.split_top(area.height - 22.0, 4.0);
-        item(pen, "figure", (0.0, 0.0), |pen| figure_line(pen, line, ink, [score.name, &score.value]));
+        item(pen, "figure", (0.0, 0.0), |pen| figure_line(pen, line, colour, [score.name, &score.value]));
         return rest;
     }
     let (rest, side) = area.split_left(area.width - 204.0, 24.0);
-    pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Look::line(Ink::Line, 1.0));
+    pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
     let note = if side.height >= 76.0 { score.note.as_str() } else { "" };
     let side = side.inset(0.0, ((side.height - 76.0) / 2.0).max(0.0));
-    item(pen, "figure", (0.0, 0.0), |pen| figure(pen, side, ink, [score.name, &score.value, note]));
+    item(pen, "figure", (0.0, 0.0), |pen| figure(pen, side, colour, [score.name, &score.value, note]));
     rest
 }
 
 /// Draws what has room below the rows: the legend, and the length of the queue of a stream. Returns the room of the rows.
-fn with_footer(pen: &mut Pen, canvas: &Canvas, model: &Model, mut area: Area, rows: usize) -> Area {
+fn with_footer(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: Area, rows: usize) -> Area {
     let has_deadlines = model.has_deadlines();
     let rows_need = 24.0 * rows as f64;
     if model.few.is_none() && !has_deadlines && area.height >= rows_need + 100.0 {
         let (view, series) = (&canvas.frame.view, &canvas.frame.view.metrics.series);
         let point = |(place, mean): (usize, &f32)| (Time(place as u64 * series.width.0), f64::from(*mean));
         let points: Vec<_> = series.waiting.iter().enumerate().map(point).collect();
-        let lines = [Line { name: "", points: &points, look: Look::line(Ink::Accent, 1.5), is_stepped: false }];
+        let lines = [Line { name: "", points: &points, look: Style::line(Colour::Accent, 1.5), is_stepped: false }];
         let span = (Time::ZERO, if view.until == Time::NEVER { ticks::reach(view.now) } else { view.until });
         let top = Some(ticks::top(points.iter().map(|(_, mean)| *mean).fold(2.0, f64::max)));
         let (above, below) = area.split_top(rows_need.max(0.25 * area.height), 6.0);
-        let title = canvas.say(Text::QueueLengthOverRun);
+        let title = canvas.translate(Text::QueueLengthOverRun);
         Plot { title, lines: &lines, span, top, format: |count| short(count, 1) }.draw(pen, below);
         return above;
     }
     if area.height >= 17.0 * rows as f64 + 18.0 {
         let more = match () {
-            () if has_deadlines => canvas.say(Text::QueueLegendDeadlines),
-            () if model.has_io => canvas.say(Text::QueueLegendIo),
+            () if has_deadlines => canvas.translate(Text::QueueLegendDeadlines),
+            () if model.has_io => canvas.translate(Text::QueueLegendIo),
             () if model.few.is_some() && canvas.frame.view.predict_policy.key != "exact" => {
-                canvas.say(Text::QueueLegendEstimates)
+                canvas.translate(Text::QueueLegendEstimates)
             }
             () => "",
         };
-        let legend = format!("{}{more}", canvas.say(Text::QueueLegend));
-        label(pen, (area.x, area.bottom()), Type::new(11.0, Ink::Soft), area.width, &legend);
+        let legend = format!("{}{more}", canvas.translate(Text::QueueLegend));
+        label(pen, (area.x, area.bottom()), TextStyle::new(11.0, Colour::Soft), area.width, &legend);
         area.height -= 16.0;
     }
     area
@@ -135,16 +141,16 @@ fn window(model: &Model, wide: f64) -> (Time, Time) {
 }
 
 /// Who had the processor when, with the times at the boundaries.
-fn processor(pen: &mut Pen, model: &Model, scale: Scale) {
+fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale) {
     let (strip, past, mut bars) = (scale.area, &model.past, Bars::default());
-    let runs = || past.bars.iter().filter(|bar| bar.stretch == Stretch::Run);
+    let runs = || past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
     let lanes = runs().map(|bar| usize::from(bar.lane) + 1).max().unwrap_or(1).min(8);
     pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, not_yet().pale(0.5));
     let mut times = Vec::new();
     for bar in runs().filter(|bar| usize::from(bar.lane) < lanes) {
         let Some(area) = past.area(scale, bar, strip.cell(bar.lane.into(), [1, lanes], 1.0)) else { continue };
-        bars.add(pen, area, Look::fill(model.ink(bar.task, bar.class)));
-        caption_bar(pen, area, Ink::OnClass, &[model.detail(bar.task).map_or("", |detail| &detail.task.name)]);
+        bars.add(pen, area, Style::fill(model.colour(bar.task, bar.class)));
+        caption_bar(pen, area, Colour::OnClass, &[model.detail(bar.task).map_or("", |detail| &detail.task.name)]);
         times.extend([bar.start].into_iter().chain(bar.end).filter(|at| *at >= scale.span.0));
     }
     bars.finish(pen);
@@ -155,9 +161,9 @@ fn processor(pen: &mut Pen, model: &Model, scale: Scale) {
 }
 
 /// When the tasks of a row arrived, waited, ran, did I/O and were due.
-fn history(pen: &mut Pen, model: &Model, row: &Row, scale: Scale) {
+fn history(pen: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
     let is_own = |task: TaskId, class: ClassId| row.task.map_or(class == row.class, |own| own.task.id == task);
-    let ink = model.ink(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
+    let colour = model.colour(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
     let lane = scale.area.inset(0.0, (0.18 * scale.area.height).max((scale.area.height - 26.0) / 2.0));
     let end = |detail: &TaskDetail| detail.completed.unwrap_or(model.past.now);
     let shown = |it: &&TaskDetail| it.status != TaskStatus::Rejected && end(it) >= scale.span.0;
@@ -168,20 +174,20 @@ fn history(pen: &mut Pen, model: &Model, row: &Row, scale: Scale) {
         let _ = write!(waits, "M{from} {}H{to}", number(y));
         reached = reached.max(end(detail));
     }
-    pen.path(&waits, Look::line(ink, 1.5).dash("1.5 3"));
+    pen.path(&waits, Style::line(colour, 1.5).dash("1.5 3"));
     let mut bars = Bars::default();
     for bar in model.past.bars.iter().filter(|bar| is_own(bar.task, bar.class)) {
         let Some(area) = model.past.area(scale, bar, lane) else { continue };
         match bar.stretch {
-            Stretch::Run => bars.add(pen, area, Look::fill(ink)),
-            Stretch::Io => bars.add(pen, area.inset(0.0, (lane.height - 4.0) / 2.0), Look::fill(Ink::Strong)),
+            TaskPhase::Run => bars.add(pen, area, Style::fill(colour)),
+            TaskPhase::Io => bars.add(pen, area.inset(0.0, (lane.height - 4.0) / 2.0), Style::fill(Colour::Strong)),
         }
     }
     bars.finish(pen);
     let is_sparse = (tasks().count() as f64) < lane.width / 24.0 || model.has_deadlines();
     for detail in tasks() {
         if is_sparse && detail.task.arrival >= scale.span.0 {
-            pen.circle(scale.x(detail.task.arrival), y, 3.5, Look::fill(Ink::Panel).edge(ink, 1.5));
+            pen.circle(scale.x(detail.task.arrival), y, 3.5, Style::fill(Colour::Panel).edge(colour, 1.5));
         }
         deadline(pen, detail, end(detail), Scale { area: lane, ..scale });
     }
@@ -192,47 +198,47 @@ fn history(pen: &mut Pen, model: &Model, row: &Row, scale: Scale) {
 }
 
 /// How long a task was expected to run, from its start.
-fn estimate(pen: &mut Pen, detail: &TaskDetail, scale: Scale) {
+fn estimate(pen: &mut SvgBuilder, detail: &TaskDetail, scale: Scale) {
     if let Some(start) = detail.first_run.filter(|_| detail.task.predicted != detail.task.work) {
         let (x, end) = (scale.x(start), scale.x(start + detail.task.predicted));
         pen.rect(
             Area { x, width: end - x, ..scale.area }.inset(0.0, -1.5),
             3.0,
-            Look::line(Ink::Text, 1.0).dash("3 2"),
+            Style::line(Colour::Text, 1.0).dash("3 2"),
         );
     }
 }
 
 /// When a task was done, behind its last bar.
-fn tick(pen: &mut Pen, model: &Model, detail: &TaskDetail, scale: Scale) {
+fn tick(pen: &mut SvgBuilder, model: &Model, detail: &TaskDetail, scale: Scale) {
     let Some(at) = detail.completed.filter(|at| *at >= scale.span.0) else { return };
-    let (kind, x) = (Type::new(12.0, Ink::Good), scale.x(at) + 5.0);
+    let (kind, x) = (TextStyle::new(12.0, Colour::Good), scale.x(at) + 5.0);
     let told = model.lang.fill(Text::QueueDoneAt, &[&time(at.since(Time::ZERO))]);
     let text = if x + width(kind, &told) <= scale.area.right() { &told } else { "✓" };
-    pen.haloed((x, scale.area.middle().1 + 4.0), kind, Ink::Panel, text);
+    pen.haloed((x, scale.area.middle().1 + 4.0), kind, Colour::Panel, text);
 }
 
 /// A wedge at a task's deadline; a cross when the task was not done by then, with a line to its end.
-fn deadline(pen: &mut Pen, detail: &TaskDetail, end: Time, scale: Scale) {
+fn deadline(pen: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Scale) {
     let (due, lane) = (detail.task.deadline, scale.area);
     let (x, y) = (scale.x(due), lane.y - 2.0);
     if due < scale.span.0 || due > scale.span.1 {
         return;
     }
     if end <= due {
-        return pen.polyline(&[(x - 4.0, y - 4.0), (x + 4.0, y - 4.0), (x, y + 3.0)], Look::fill(Ink::Text));
+        return pen.polyline(&[(x - 4.0, y - 4.0), (x + 4.0, y - 4.0), (x, y + 3.0)], Style::fill(Colour::Text));
     }
     item(pen, &format!("missed-{}", detail.task.id.0), (0.0, 0.0), |pen| {
-        pen.line([x, y, scale.x(end), y], Look::line(Ink::Bad, 1.5));
-        pen.circle(x, y, 6.0, Look::fill(Ink::Bad));
+        pen.line([x, y, scale.x(end), y], Style::line(Colour::Bad, 1.5));
+        pen.circle(x, y, 6.0, Style::fill(Colour::Bad));
         let cross = format!("M{} {}l5 5m0 -5l-5 5", number(x - 2.5), number(y - 2.5));
-        pen.path(&cross, Look::line(Ink::OnClass, 1.5));
+        pen.path(&cross, Style::line(Colour::OnClass, 1.5));
     });
 }
 
 /// The name of the figures of the rows, at the bottom of an area.
-fn side_title(pen: &mut Pen, title: &str, area: Area) {
-    let kind = Type::new(if area.width < 150.0 { 11.0 } else { 12.0 }, Ink::Soft).bold();
+fn side_title(pen: &mut SvgBuilder, title: &str, area: Area) {
+    let kind = TextStyle::new(if area.width < 150.0 { 11.0 } else { 12.0 }, Colour::Soft).bold();
     let lines = Font::bold(kind.size).wrap(title, area.width, 3);
     for (place, line) in lines.iter().rev().enumerate() {
         pen.text(area.x, area.bottom() - 6.0 - 13.0 * place as f64, kind, line);
@@ -240,14 +246,14 @@ fn side_title(pen: &mut Pen, title: &str, area: Area) {
 }
 
 /// The figure of a row, from the middle of its left edge; where there is room also as a bar, over the outline of its mark.
-fn row_figure(pen: &mut Pen, row: &Row, ink: Ink, wide: f64, most: f64) {
+fn row_figure(pen: &mut SvgBuilder, row: &Row, colour: Colour, wide: f64, most: f64) {
     let text = if row.mark.is_some() { 108.0 } else { 60.0 };
-    label(pen, (8.0, 4.0), Type::new(12.0, Ink::Text), wide - 6.0, &row.text);
+    label(pen, (8.0, 4.0), TextStyle::new(12.0, Colour::Text), wide - 6.0, &row.text);
     if wide >= 200.0 {
         let length = |value: f64| (wide - text - 8.0) * value / most;
-        pen.rect([text + 8.0, -4.0, length(row.value), 8.0], 2.0, Look::fill(ink).thin(0.55));
+        pen.rect([text + 8.0, -4.0, length(row.value), 8.0], 2.0, Style::fill(colour).thin(0.55));
         if let Some(mark) = row.mark {
-            pen.rect([text + 8.0, -6.0, length(mark), 12.0], 2.0, Look::line(Ink::Text, 1.0).dash("3 2"));
+            pen.rect([text + 8.0, -6.0, length(mark), 12.0], 2.0, Style::line(Colour::Text, 1.0).dash("3 2"));
         }
     }
 }

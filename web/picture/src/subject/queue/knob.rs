@@ -43,9 +43,10 @@ fn parameter(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         }
         "mlfq" if scenario.workload.iter().any(|source| source.io.is_some()) => {
             let own = if value("stay") == Some(&Value::Flag(true)) { "true" } else { "false" };
-            let said = |key: &str| lang.say(if key == "true" { Text::QueueKnobFresh } else { Text::QueueKnobCharged });
+            let said =
+                |key: &str| lang.translate(if key == "true" { Text::QueueKnobFresh } else { Text::QueueKnobCharged });
             let choice = |key: &str| Choice::new(said(key), &path("stay"), key);
-            return Some(Knob::among(lang.say(Text::QueueKnobStay), own, &["false", "true"], choice));
+            return Some(Knob::among(lang.translate(Text::QueueKnobStay), own, &["false", "true"], choice));
         }
         "mlfq" | "feedback" => (Text::QueueKnobFirstSlice, "quantum", SLICES),
         "round_robin" | "lottery" | "stride" => (Text::QueueKnobSlice, "quantum", SLICES),
@@ -62,10 +63,10 @@ fn parameter(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let span = Duration::from_secs_f64(seconds).unwrap_or_default();
         let all: Vec<_> = [&span].into_iter().chain(lower).map(Duration::to_string).collect();
         let value = if lower.is_empty() { all.concat() } else { format!("[{}]", all.join(", ")) };
-        let label = if span.is_zero() { lang.say(Text::QueueKnobNever).to_owned() } else { length(span) };
+        let label = if span.is_zero() { lang.translate(Text::QueueKnobNever).to_owned() } else { length(span) };
         Choice::new(label, &path(name), value)
     };
-    Some(Knob::numeric(lang.say(label), own.as_secs_f64(), usual, choice))
+    Some(Knob::numeric(lang.translate(label), own.as_secs_f64(), usual, choice))
 }
 
 /// One Poisson stream served in its order is about the load.
@@ -74,6 +75,6 @@ fn load(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let choice =
         |rate: f64| Choice::new(format!("{} /s", short(rate, 3)), "workload.0.arrivals.poisson.rate", short(rate, 9));
     let usual = [0.5, 0.75, 1.125, 1.1875, 1.375].map(|times| times * rate);
-    let knob = Knob::numeric(lang.say(Text::QueueKnobRate), rate, &usual, choice);
+    let knob = Knob::numeric(lang.translate(Text::QueueKnobRate), rate, &usual, choice);
     (scenario.policies.queue.key() == "fcfs" && rate >= 1e-3).then_some(knob)
 }

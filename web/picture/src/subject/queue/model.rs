@@ -8,7 +8,7 @@ use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ClassId, NodeId, TaskId};
 use switchyard::order::{sort_by_key, unsigned};
 use switchyard::view::{QueueView, TaskDetail, TaskView};
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
 pub const NODE: NodeId = NodeId(0);
 /// Up to so many tasks have a row and a colour each; beyond, classes have.
@@ -32,7 +32,7 @@ pub struct Model<'a> {
     pub running: Vec<Entry<'a>>,
     /// Those that do I/O; the key is when it ends.
     pub blocked: Vec<Entry<'a>>,
-    pub few: Option<Few>,
+    pub few: Option<ListedTasks>,
     /// The latest tasks, and older ones that are still here, in the order of their arrival.
     pub tasks: Vec<TaskDetail>,
     pub past: Past,
@@ -41,7 +41,7 @@ pub struct Model<'a> {
 
 /// The tasks of a scenario that lists few.
 #[derive(Clone, Copy)]
-pub struct Few {
+pub struct ListedTasks {
     pub count: usize,
     pub work: Duration,
     /// They cannot all be done earlier.
@@ -52,7 +52,7 @@ impl<'a> Model<'a> {
     pub fn of(frame: &'a Frame, lang: Lang) -> Self {
         let (session, view) = (frame.session(), &frame.view);
         let queues = || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
-        let (order, few) = (Order::of(view), Few::of(frame));
+        let (order, few) = (Order::of(view), ListedTasks::of(frame));
         let mut waiting = keyed(frame, queues().flat_map(|queue| &queue.tasks).collect());
         // A view has ties in the order of the discipline's storage, which is their true order only in a line.
         if !order.is_a_line() {
@@ -74,8 +74,8 @@ impl<'a> Model<'a> {
         Self { frame, lang, order, waiting, length, running, blocked, few, tasks, past, has_io }
     }
 
-    pub fn ink(&self, task: TaskId, class: ClassId) -> Ink {
-        Ink::class(if self.few.is_some() { task.0 as u16 } else { class.0 })
+    pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
+        Colour::class(if self.few.is_some() { task.0 as u16 } else { class.0 })
     }
 
     pub fn has_deadlines(&self) -> bool {
@@ -98,7 +98,7 @@ impl<'a> Model<'a> {
     }
 }
 
-impl Few {
+impl ListedTasks {
     fn of(frame: &Frame) -> Option<Self> {
         let session = frame.session();
         let mut tasks = listed(session.scenario(), FEW).filter(|_| frame.view.tally.arrived <= FEW as u64)?;

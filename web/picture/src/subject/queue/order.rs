@@ -72,7 +72,7 @@ impl Order {
     }
 
     pub fn named(self, lang: Lang, value: &str) -> String {
-        format!("{} {value}", lang.say(self.name))
+        format!("{} {value}", lang.translate(self.name))
     }
 
     /// The level of a key, 0 for the highest and for a discipline without levels.

@@ -2,14 +2,14 @@
 
 use super::model::{Entry, Model, NODE};
 use super::order::{param, slice_of_level};
-use crate::subject::canvas::{Canvas, Touch, item, touchable};
+use crate::subject::canvas::{Canvas, ClickAction, item, touchable};
 use crate::subject::lanes::{brief, caption_bar, time};
 use crate::subject::parts::{arrow, heading, inside, label, name, not_yet, pill, small, width};
 use crate::text::Text;
 use switchyard::clock::Duration;
 use switchyard::policy::{Measure, Value};
-use switchyard::view::{Health, Outcome, Stretch, TaskView};
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard::view::{Health, Outcome, TaskPhase, TaskView};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 const HEADING: f64 = 20.0;
 /// The room of the way back from the CPU.
@@ -41,7 +41,7 @@ pub fn height(canvas: &Canvas, model: &Model) -> f64 {
     wanted.min(share * canvas.area.height)
 }
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (is_roomy, is_below) = (!canvas.is_low() && !canvas.is_narrow(), !canvas.is_low() && canvas.is_narrow());
     let body = area.split_top(HEADING, 0.0).1;
     let (queue, cpu) = if is_below {
@@ -58,18 +58,19 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
     let place = |lane: usize| queue.cell(lane, [1, lanes.len()], if is_roomy { 6.0 } else { 3.0 });
     let next = lanes.iter().position(|lane| !lane.is_io && !lane.entries.is_empty());
     for (number, lane) in lanes.iter().enumerate() {
-        let (fill, edge) = if next == Some(number) { (Ink::AccentWash, Ink::Accent) } else { (Ink::Panel, Ink::Line) };
-        let look = if lane.is_io { not_yet() } else { Look::fill(fill).edge(edge, 1.0) };
+        let (fill, edge) =
+            if next == Some(number) { (Colour::AccentWash, Colour::Accent) } else { (Colour::Panel, Colour::Line) };
+        let look = if lane.is_io { not_yet() } else { Style::fill(fill).edge(edge, 1.0) };
         pen.rect(place(number).inset(0.5, 0.5), 8.0, look);
         let room = titled(pen, canvas, lane, place(number));
         blocks(pen, canvas, model, lane, (room, FULL_MAX / lanes.len()));
     }
-    let ink = if next.is_some() { Ink::Accent } else { Ink::Strong };
+    let colour = if next.is_some() { Colour::Accent } else { Colour::Strong };
     if is_below {
-        arrow(pen, (queue.right() - 34.0, queue.bottom()), (queue.right() - 34.0, cpu.y - 2.0), ink);
+        arrow(pen, (queue.right() - 34.0, queue.bottom()), (queue.right() - 34.0, cpu.y - 2.0), colour);
     } else {
         let y = next.map_or(cpu.middle().1, |next| place(next).middle().1);
-        arrow(pen, (queue.right(), y), (cpu.x - 3.0, y.min(cpu.bottom() - 12.0).max(cpu.y + 12.0)), ink);
+        arrow(pen, (queue.right(), y), (cpu.x - 3.0, y.min(cpu.bottom() - 12.0).max(cpu.y + 12.0)), colour);
     }
     processor(pen, canvas, model, cpu);
     if is_roomy {
@@ -101,15 +102,15 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
         Lane { title, note: slice.unwrap_or_default(), entries, hidden, is_io: false }
     };
     let io = || {
-        let (title, note) = ("I/O".to_owned(), canvas.say(Text::QueueNotReady).to_owned());
+        let (title, note) = ("I/O".to_owned(), canvas.translate(Text::QueueNotReady).to_owned());
         Lane { title, note, entries: model.blocked.iter().collect(), hidden: 0, is_io: true }
     };
     (0..count).map(lane).chain(model.has_io.then(io)).collect()
 }
 
-fn head(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
-    let rule = canvas.say(model.order.rule);
-    let (whole, front) = (canvas.fill(Text::QueueReady, &[rule]), canvas.say(Text::QueueFront));
+fn head(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+    let rule = canvas.translate(model.order.rule);
+    let (whole, front) = (canvas.fill(Text::QueueReady, &[rule]), canvas.translate(Text::QueueFront));
     let spare = area.width - width(heading(), &whole);
     label(pen, (area.x, area.y + 13.0), heading(), area.width, if spare < 0.0 { rule } else { &whole });
     if spare > 50.0 && !canvas.is_narrow() && model.order.measure != Measure::Share {
@@ -118,7 +119,7 @@ fn head(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
 }
 
 /// Writes the title of a lane; returns the room for its blocks.
-fn titled(pen: &mut Pen, canvas: &Canvas, lane: &Lane, area: Area) -> Area {
+fn titled(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, area: Area) -> Area {
     let inner = area.inset(8.0, (0.1 * area.height).min(8.0).max((area.height - 84.0) / 2.0));
     if lane.title.is_empty() {
         return inner;
@@ -132,12 +133,12 @@ fn titled(pen: &mut Pen, canvas: &Canvas, lane: &Lane, area: Area) -> Area {
 }
 
 /// The tasks of a lane: at most `most` at their full size with their keys, those behind them slim, and the rest as a number.
-fn blocks(pen: &mut Pen, canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (Area, usize)) {
+fn blocks(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (Area, usize)) {
     let high = if room.height >= 36.0 { room.height - 16.0 } else { room.height };
     if lane.entries.is_empty() && lane.hidden == 0 {
         let slot = Area::new(room.right() - 64.0, room.y, 64.0, room.height).inset(0.0, 0.12 * room.height);
         pen.rect(slot, 5.0, not_yet());
-        return inside(pen, slot, small(), &[canvas.say(Text::QueueEmpty)]);
+        return inside(pen, slot, small(), &[canvas.translate(Text::QueueEmpty)]);
     }
     let widths = widths(canvas, model, lane, (room.width, most));
     let mut x = room.right();
@@ -191,54 +192,58 @@ fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (f64, usize
 }
 
 /// A task, from the origin.
-fn block(pen: &mut Pen, model: &Model, task: &TaskView, [wide, high]: [f64; 2]) {
-    let (ink, whole) = (model.ink(task.id, task.class), Area::new(0.0, 0.0, wide, high));
+fn block(pen: &mut SvgBuilder, model: &Model, task: &TaskView, [wide, high]: [f64; 2]) {
+    let (colour, whole) = (model.colour(task.id, task.class), Area::new(0.0, 0.0, wide, high));
     if wide <= SLIM {
-        return pen.rect(whole, 3.0, Look::fill(ink));
+        return pen.rect(whole, 3.0, Style::fill(colour));
     }
     let (done, left) = (task.work.saturating_sub(task.remaining), time(task.remaining));
     let (pale, solid) = whole.split_left(wide * done.0 as f64 / task.work.0.max(1) as f64, 0.0);
     let told = model.lang.fill(Text::QueueLeft, &[&task.name, &left]);
-    touchable(pen, Touch::Task(task.id), &told, |pen| {
-        pen.rect(whole, 5.0, Look::fill(ink).thin(0.22));
-        pen.rect(solid, 5.0, Look::fill(ink));
-        let (kind, both) = (Type::new(12.0, Ink::Text), format!("{} · {left}", task.name));
+    touchable(pen, ClickAction::Task(task.id), &told, |pen| {
+        pen.rect(whole, 5.0, Style::fill(colour).thin(0.22));
+        pen.rect(solid, 5.0, Style::fill(colour));
+        let (kind, both) = (TextStyle::new(12.0, Colour::Text), format!("{} · {left}", task.name));
         if solid.width >= width(name(), &task.name) + 4.0 || solid.width > pale.width {
             caption_bar(
                 pen,
                 solid,
-                Ink::OnClass,
+                Colour::OnClass,
                 &[&told, &both, &task.name, &crate::layout::layers::fitted(&task.name, 3)],
             );
             inside(pen, pale, kind, &[&model.lang.fill(Text::QueueDone, &[&time(done)])]);
         } else {
-            caption_bar(pen, pale, Ink::Text, &[&told, &both, &task.name]);
+            caption_bar(pen, pale, Colour::Text, &[&told, &both, &task.name]);
         }
     });
 }
 
-fn processor(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+fn processor(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let worker = canvas.frame.worker(NODE);
     for pin in 0..(area.width / 36.0) as usize {
         let x = area.inset(6.0, 0.0).cell(pin, [(area.width / 36.0) as usize, 1], 0.0).middle().0;
-        pen.rect([x - 6.0, area.y - 5.0, 12.0, area.height + 10.0], 1.0, Look::fill(Ink::Strong));
+        pen.rect([x - 6.0, area.y - 5.0, 12.0, area.height + 10.0], 1.0, Style::fill(Colour::Strong));
     }
     let fault = match worker.map(|worker| worker.health) {
         Some(Health::Up | Health::Slow) => None,
         Some(Health::Paused) => Some(Text::Paused),
         _ => Some(Text::Crashed),
     };
-    pen.rect(area, 10.0, Look::fill(Ink::Panel).edge(if fault.is_some() { Ink::Bad } else { Ink::Text }, 2.0));
+    pen.rect(
+        area,
+        10.0,
+        Style::fill(Colour::Panel).edge(if fault.is_some() { Colour::Bad } else { Colour::Text }, 2.0),
+    );
     let pad = (0.1 * area.height).min(14.0);
     let (top, mut body) = area.inset(pad.max(8.0), pad).split_top(14.0, 0.6 * pad);
     pen.text(top.x, top.y + 12.0, name(), "CPU");
-    let note = fault.map_or_else(|| cpu_note(canvas, model), |fault| canvas.say(fault).to_owned());
+    let note = fault.map_or_else(|| cpu_note(canvas, model), |fault| canvas.translate(fault).to_owned());
     if width(small(), &note) <= top.width - 40.0 {
         pen.text(top.right(), top.y + 12.0, small().end(), &note);
     }
     if model.running.is_empty() {
         pen.rect(body, 5.0, not_yet());
-        return inside(pen, body, small(), &[canvas.say(fault.unwrap_or(Text::Idle))]);
+        return inside(pen, body, small(), &[canvas.translate(fault.unwrap_or(Text::Idle))]);
     }
     if let [only] = &model.running[..] {
         body.height -= slice(pen, canvas, only.task, body);
@@ -269,31 +274,35 @@ fn cpu_note(canvas: &Canvas, model: &Model) -> String {
 }
 
 /// How much of its time slice a task has used, at the bottom of an area; returns the height that this took.
-fn slice(pen: &mut Pen, canvas: &Canvas, task: &TaskView, area: Area) -> f64 {
+fn slice(pen: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area: Area) -> f64 {
     let Some([whole, left]) = canvas.frame.session().world().time_slice(NODE, task.id) else { return 0.0 };
     let (used, taken) = (whole.saturating_sub(left), if area.height >= 50.0 { 28.0 } else { 7.0 });
     let meter = Area::new(area.x, area.bottom() - taken + 3.0, area.width, 4.0);
-    pen.rect(meter, 2.0, Look::fill(Ink::Line));
-    pen.rect(Area { width: area.width * used.0 as f64 / whole.0.max(1) as f64, ..meter }, 2.0, Look::fill(Ink::Text));
+    pen.rect(meter, 2.0, Style::fill(Colour::Line));
+    pen.rect(
+        Area { width: area.width * used.0 as f64 / whole.0.max(1) as f64, ..meter },
+        2.0,
+        Style::fill(Colour::Text),
+    );
     let [used, whole] = [used, whole].map(time);
     let texts = [canvas.fill(Text::QueueSliceUsed, &[&used, &whole]), canvas.fill(Text::QueueSlice, &[&whole])];
     let below = Area::new(area.x, meter.bottom() + 4.0, area.width, taken - 11.0);
-    inside(pen, below, Type::new(12.0, Ink::Text), &[&texts[0], &texts[1]]);
+    inside(pen, below, TextStyle::new(12.0, Colour::Text), &[&texts[0], &texts[1]]);
     taken
 }
 
 /// The way of the task that last lost the processor, while it waits for it again.
-fn way_back(pen: &mut Pen, model: &Model, cpu: Area, queue: Area) {
-    let last = model.past.bars.iter().rfind(|bar| bar.stretch == Stretch::Run && bar.end.is_some());
+fn way_back(pen: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
+    let last = model.past.bars.iter().rfind(|bar| bar.stretch == TaskPhase::Run && bar.end.is_some());
     let Some(entry) = last.filter(|bar| bar.outcome == Outcome::Preempted).and_then(|bar| model.waits(bar.task)) else {
         return;
     };
-    let (ink, y) = (model.ink(entry.task.id, entry.task.class), queue.bottom() + RETURN - 11.0);
+    let (colour, y) = (model.colour(entry.task.id, entry.task.class), queue.bottom() + RETURN - 11.0);
     let (from, to) = (cpu.middle().0, queue.x + 40.0);
     let way = [(from, cpu.bottom() + 6.0), (from, y), (to, y), (to, queue.bottom() + 6.0)];
-    pen.polyline(&way, Look::line(ink, 1.5).dash("5 4"));
-    pen.head((to, y), (to, queue.bottom() + 1.0), ink);
+    pen.polyline(&way, Style::line(colour, 1.5).dash("5 4"));
+    pen.head((to, y), (to, queue.bottom() + 1.0), colour);
     let text = if model.order.measure == Measure::Level { Text::QueueBackOnLevel } else { Text::QueueBack };
     let level = (model.order.level(entry.key) + 1).to_string();
-    pill(pen, ((from + to) / 2.0, y), ink, &model.lang.fill(text, &[&brief(&entry.task.name), &level]));
+    pill(pen, ((from + to) / 2.0, y), colour, &model.lang.fill(text, &[&brief(&entry.task.name), &level]));
 }

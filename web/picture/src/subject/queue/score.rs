@@ -69,7 +69,7 @@ pub fn figure(model: &Model) -> Figure {
         }
         Focus::Shares if view.queue_policy.key != "processor_sharing" => {
             let lags = model.tasks.iter().map(|it| (received(model, it) - entitled(model, it)).abs());
-            note = lang.say(Text::QueueGapNote).to_owned();
+            note = lang.translate(Text::QueueGapNote).to_owned();
             (Text::QueueGap, time(Duration(lags.fold(0.0, f64::max) as u64)))
         }
         _ if model.order.measure == Measure::PerWeight => (Text::QueueWeighted, of_done(all.weighted_turnaround)),
@@ -86,7 +86,7 @@ pub fn figure(model: &Model) -> Figure {
         }
         _ => (if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar }, of_done(all.wait.mean)),
     };
-    Figure { name: lang.say(name), value, note, is_bad: name == Text::QueueMissed && metrics.missed > 0 }
+    Figure { name: lang.translate(name), value, note, is_bad: name == Text::QueueMissed && metrics.missed > 0 }
 }
 
 /// The rows of the chart, and the name of their figures.

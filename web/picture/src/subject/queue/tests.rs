@@ -5,7 +5,7 @@ use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::trace::EventKind;
 
 fn at(key: &str, seconds: f64) -> Frame {
@@ -29,7 +29,7 @@ fn every_scenario_can_be_read() {
          workload: [{class: a, tasks: [{name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h}, \
          {name: 很长很长很长很长很长很长很长很长的名字, work: 3s, deadline: 1s}, {work: 1us}]}]",
     ];
-    assert_is_sound(Subject::Queue, &edges);
+    assert_is_sound(PictureKind::Queue, &edges);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::frame::Frame;
 use crate::subject::lanes::{brief, ending, latest, time};
 use crate::text::{Lang, Text};
 use crate::wording::headline;
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 use switchyard::policy::Measure;
@@ -15,7 +15,7 @@ use switchyard::trace::{Event, EventKind, Rule};
 /// The most tasks that a sentence lists.
 const NAMED: usize = 6;
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let (model, tally) = (Model::of(frame, lang), &frame.view.tally);
     if frame.view.over {
         let [done, all] = [tally.completed, tally.arrived].map(|count| count.to_string());
@@ -24,23 +24,24 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
         return ending(frame, lang, said, row_figures(&model));
     }
     let said = latest(frame, rank)
-        .map_or_else(|| lang.say(Text::QueueNobodyYet).to_owned(), |event| describe_event(&model, &event));
+        .map_or_else(|| lang.translate(Text::QueueNobodyYet).to_owned(), |event| describe_event(&model, &event));
     let more = match &model.running[..] {
         [] => lang.fill(Text::QueueNoneRuns, &[&model.length.to_string()]),
         all => {
             let text = if all.len() == 1 { Text::QueueOneRuns } else { Text::QueueSomeRun };
-            lang.fill(text, &[&names(&model, all), lang.say(model.order.rule), &model.length.to_string()])
+            lang.fill(text, &[&names(&model, all), lang.translate(model.order.rule), &model.length.to_string()])
         }
     };
-    Story { said, more }
+    StageCaption { said, more }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::of(frame, lang);
     let queue = lang.fill(Text::QueueInOrder, &[&names(&model, &model.waiting)]);
     let io = lang.fill(Text::QueueInIo, &[&names(&model, &model.blocked)]);
-    let Story { said, more } = caption(frame, lang);
-    let mut sentences = vec![lang.fill(Text::QueueReady, &[lang.say(model.order.rule)]) + lang.say(Text::FullStop)];
+    let StageCaption { said, more } = caption(frame, lang);
+    let mut sentences =
+        vec![lang.fill(Text::QueueReady, &[lang.translate(model.order.rule)]) + lang.translate(Text::FullStop)];
     sentences.extend([said, more]);
     sentences.extend((!model.waiting.is_empty()).then_some(queue));
     sentences.extend((!model.blocked.is_empty()).then_some(io));
@@ -68,7 +69,7 @@ fn describe_event(model: &Model, event: &Event) -> String {
     let name = |task: TaskId| brief(&frame.task_name(task));
     let waited = |task| time(frame.session().world().time_waited(task).unwrap_or_default());
     match event.kind {
-        EventKind::QueueBoosted => lang.say(Text::QueueBoost).to_owned(),
+        EventKind::QueueBoosted => lang.translate(Text::QueueBoost).to_owned(),
         EventKind::TaskCompleted { task, turnaround, late, .. } => {
             match model.detail(task).map(|detail| &detail.task) {
                 Some(done) if late => {
@@ -113,11 +114,13 @@ fn row_figures(model: &Model) -> String {
     if each.len() < 2 {
         return String::new();
     }
-    model.lang.fill(Text::QueueFigure, &[model.lang.say(title), &each.join(model.lang.say(Text::ListComma))])
+    model
+        .lang
+        .fill(Text::QueueFigure, &[model.lang.translate(title), &each.join(model.lang.translate(Text::ListComma))])
 }
 
 fn names(model: &Model, entries: &[Entry]) -> String {
     let mut names: Vec<_> = entries.iter().take(NAMED).map(|entry| brief(&entry.task.name)).collect();
     names.extend((entries.len() > NAMED).then(|| "…".to_owned()));
-    names.join(model.lang.say(Text::ListComma))
+    names.join(model.lang.translate(Text::ListComma))
 }

@@ -10,10 +10,10 @@ use crate::text::Text;
 use crate::wording::incident::circuit_text;
 use switchyard::guard::Circuit;
 use switchyard::script::Role;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The card of the family at this place of the layer's gauges.
-pub fn draw(pen: &mut Pen, canvas: &Canvas, layer: &Layer, place: usize, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, place: usize, area: Area) {
     let gauge = &layer.gauges[place];
     let inner = area.inset(10.0, if area.height < 80.0 { 4.0 } else { 9.0 });
     if !gauge.is_on {
@@ -21,10 +21,11 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, layer: &Layer, place: usize, area: A
         let note = [Text::RequestsNoRetry, Text::RequestsNoGuard, Text::RequestsNoAdmission][place];
         let title = canvas.fill(Text::RequestsOff, &[&gauge.title]);
         label(pen, (inner.x, inner.y + 13.0), heading(), inner.width, &title);
-        return lines(pen, inner.split_top(24.0, 0.0).1, small(), canvas.say(note));
+        return lines(pen, inner.split_top(24.0, 0.0).1, small(), canvas.translate(note));
     }
-    pen.rect(area.inset(0.5, 0.5), 10.0, Look::fill(Ink::Panel).edge(Ink::Strong, 1.0));
-    let title = Type::new(if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 }, Ink::Text).bold();
+    pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
+    let title =
+        TextStyle::new(if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
     label(pen, (inner.x, inner.y + 12.0), title, inner.width, &gauge.title);
     let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
     match place {
@@ -34,7 +35,7 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, layer: &Layer, place: usize, area: A
 }
 
 /// A text in as many lines as the area has.
-fn lines(pen: &mut Pen, area: Area, kind: Type, text: &str) {
+fn lines(pen: &mut SvgBuilder, area: Area, kind: TextStyle, text: &str) {
     let most = (area.height / 15.0) as usize;
     for (place, line) in Font::plain(kind.size).wrap(text, area.width, most).iter().take(most).enumerate() {
         pen.text(area.x, area.y + 12.0 + 15.0 * place as f64, kind, line);
@@ -42,11 +43,11 @@ fn lines(pen: &mut Pen, area: Area, kind: Type, text: &str) {
 }
 
 /// A disc for each attempt that a request may take, filled as far as requests have come lately.
-fn attempts(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
+fn attempts(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let most = layer.attempts_max.to_string();
     let note = match (layer.hedge, layer.timeout) {
         _ if canvas.frame.session().scenario().policies.script(Role::Retry).is_some() => {
-            canvas.say(Text::ScriptGivesUp).to_owned()
+            canvas.translate(Text::ScriptGivesUp).to_owned()
         }
         (Some(delay), _) => canvas.fill(Text::RequestsCopyAfter, &[&length(delay)]),
         (None, Some(timeout)) => canvas.fill(Text::RequestsUpToEach, &[&most, &length(timeout)]),
@@ -60,19 +61,19 @@ fn attempts(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
     let step = (row.width / f64::from(count)).min(46.0);
     let (radius, y) = ((step / 2.0 - 2.0).min(row.height / 2.0).min(14.0), row.middle().1);
     for number in 1..=count {
-        let (x, ink) = (row.x + radius + step * f64::from(number - 1), Ink::class(u16::from(number > 1)));
+        let (x, colour) = (row.x + radius + step * f64::from(number - 1), Colour::class(u16::from(number > 1)));
         if number < count {
-            pen.line([x + radius, y, x + step - radius, y], Look::line(Ink::Strong, 1.0));
+            pen.line([x + radius, y, x + step - radius, y], Style::line(Colour::Strong, 1.0));
         }
         let is_used = number <= layer.attempt;
-        pen.circle(x, y, radius, if is_used { Look::fill(ink) } else { not_yet() });
-        let kind = Type::new(12.0, if is_used { Ink::OnClass } else { Ink::Soft }).bold().middle();
+        pen.circle(x, y, radius, if is_used { Style::fill(colour) } else { not_yet() });
+        let kind = TextStyle::new(12.0, if is_used { Colour::OnClass } else { Colour::Soft }).bold().middle();
         pen.text(x, y + 4.0, kind, &number.to_string());
     }
     lines(pen, below, small(), &note);
 }
 
-fn readings(pen: &mut Pen, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
+fn readings(pen: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
     let count = gauge.readings.len().min((area.height / 22.0) as usize).max(1);
     if let Some(circuit) =
         gauge.readings.first().and_then(|it| it.circuit).filter(|_| count == 1 && area.height >= 42.0)
@@ -86,17 +87,17 @@ fn readings(pen: &mut Pen, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
         let text = if room.height >= 56.0 { 32.0 } else { 15.0 };
         let (bar, below) = room.split_top((room.height - text).min(48.0), 0.0);
         level(pen, reading, bar.inset(0.0, (bar.height - 22.0).max(2.0) / 2.0));
-        lines(pen, Area { height: below.height.max(15.0), ..below }, Type::new(12.0, Ink::Text), &reading.text);
+        lines(pen, Area { height: below.height.max(15.0), ..below }, TextStyle::new(12.0, Colour::Text), &reading.text);
     }
 }
 
 /// Tokens or places one by one, or as a bar where they are many or no whole number.
-pub fn level(pen: &mut Pen, reading: &Reading, area: Area) {
+pub fn level(pen: &mut SvgBuilder, reading: &Reading, area: Area) {
     let [part, whole] = reading.level;
     let is_smooth = reading.circuit == Some(Circuit::Open) || reading.mark.is_some() && !reading.is_tokens;
     let is_counted =
         !is_smooth && whole >= 1.0 && whole.fract() == 0.0 && whole <= area.width / 9.0 && area.height >= 8.0;
-    let ink = if reading.circuit.is_some_and(|it| it != Circuit::HalfOpen) { Ink::Bad } else { reading.ink };
+    let colour = if reading.circuit.is_some_and(|it| it != Circuit::HalfOpen) { Colour::Bad } else { reading.colour };
     let count = if is_counted { whole as usize } else { 1 };
     let step = if is_counted { (area.width / whole).min(area.height + 4.0) } else { area.width };
     for place in 0..count {
@@ -105,28 +106,28 @@ pub fn level(pen: &mut Pen, reading: &Reading, area: Area) {
         let high = if is_round { wide.min(area.height) } else { area.height };
         let cell = Area::new(area.x + step * place as f64, area.middle().1 - high / 2.0, wide, high);
         let share = if is_counted { part - place as f64 } else { part / whole.max(1e-9) }.clamp(0.0, 1.0);
-        pen.rect(cell, if is_round { high / 2.0 } else { 2.0 }, Look::line(Ink::Strong, 1.0));
+        pen.rect(cell, if is_round { high / 2.0 } else { 2.0 }, Style::line(Colour::Strong, 1.0));
         match is_round {
             _ if share <= 0.0 => {}
-            true => pen.circle(cell.middle().0, cell.middle().1, high / 2.0 * share, Look::fill(ink)),
-            false => pen.rect(Area { width: wide * share, ..cell }, 2.0, Look::fill(ink)),
+            true => pen.circle(cell.middle().0, cell.middle().1, high / 2.0 * share, Style::fill(colour)),
+            false => pen.rect(Area { width: wide * share, ..cell }, 2.0, Style::fill(colour)),
         }
     }
     if let Some(mark) = reading.mark.filter(|_| whole > 0.0) {
         let x = area.x + step * count as f64 * (mark / whole).min(1.0) - 1.0;
-        pen.line([x, area.y - 3.0, x, area.bottom() + 2.0], Look::line(Ink::Text, 2.0));
+        pen.line([x, area.y - 3.0, x, area.bottom() + 2.0], Style::line(Colour::Text, 2.0));
     }
 }
 
 /// The three states with their transitions; where it is tight, the present one alone.
-fn breaker(pen: &mut Pen, canvas: &Canvas, circuit: Circuit, area: Area) {
-    let state = |pen: &mut Pen, own, (along, y): (f64, f64)| {
-        let (word, is_lit) = (canvas.say(circuit_text(own)), own == circuit);
-        let kind = Type::new(12.0, if is_lit { Ink::OnClass } else { Ink::Soft }).bold();
+fn breaker(pen: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: Area) {
+    let state = |pen: &mut SvgBuilder, own, (along, y): (f64, f64)| {
+        let (word, is_lit) = (canvas.translate(circuit_text(own)), own == circuit);
+        let kind = TextStyle::new(12.0, if is_lit { Colour::OnClass } else { Colour::Soft }).bold();
         let wide = width(kind, word) + 14.0;
         let pill = Area::new(area.x + along * (area.width - wide), y, wide, 20.0);
-        let ink = [Ink::Good, Ink::Term3, Ink::Bad][own as usize];
-        pen.rect(pill, 10.0, if is_lit { Look::fill(ink) } else { Look::line(Ink::Strong, 1.0) });
+        let colour = [Colour::Good, Colour::Term3, Colour::Bad][own as usize];
+        pen.rect(pill, 10.0, if is_lit { Style::fill(colour) } else { Style::line(Colour::Strong, 1.0) });
         inside(pen, pill, kind, &[word]);
         pill
     };
@@ -137,8 +138,8 @@ fn breaker(pen: &mut Pen, canvas: &Canvas, circuit: Circuit, area: Area) {
     let [closed, open] = [(Circuit::Closed, 0.0), (Circuit::Open, 1.0)].map(|(own, x)| state(pen, own, (x, area.y)));
     let half = state(pen, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
     let (y, low) = (closed.middle().1, closed.bottom() + 2.0);
-    arrow(pen, (closed.right() + 3.0, y), (open.x - 3.0, y), Ink::Strong);
-    arrow(pen, (open.right() - 12.0, low), (half.right() + 3.0, half.y + 12.0), Ink::Strong);
-    arrow(pen, (half.right() - 10.0, half.y - 2.0), (open.x + 4.0, low - 2.0), Ink::Strong);
-    arrow(pen, (half.x - 3.0, half.y + 10.0), (closed.middle().0 - 6.0, low), Ink::Strong);
+    arrow(pen, (closed.right() + 3.0, y), (open.x - 3.0, y), Colour::Strong);
+    arrow(pen, (open.right() - 12.0, low), (half.right() + 3.0, half.y + 12.0), Colour::Strong);
+    arrow(pen, (half.right() - 10.0, half.y - 2.0), (open.x + 4.0, low - 2.0), Colour::Strong);
+    arrow(pen, (half.x - 3.0, half.y + 10.0), (closed.middle().0 - 6.0, low), Colour::Strong);
 }

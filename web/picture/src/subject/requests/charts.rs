@@ -15,7 +15,7 @@ use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::ids::ClassId;
 use switchyard::trace::{EventKind, Incident, Site};
 use switchyard::view::AlarmView;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type, number};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
 
 /// The most answers that are drawn one by one.
 const ANSWERS: usize = 700;
@@ -32,7 +32,7 @@ pub fn has_second(canvas: &Canvas) -> bool {
     canvas.area.width >= 900.0 && canvas.area.height >= 420.0
 }
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (first, second) = area.split_left(area.width * if has_second(canvas) { 0.64 } else { 1.0 }, GAP);
     let room = if area.height < 140.0 { first } else { card(pen, first) };
     let Some(layer) = model.layers.first() else { return };
@@ -71,19 +71,19 @@ fn steps(values: &[f32], bucket: Duration, least: u64, factor: f64) -> Vec<(Time
     points
 }
 
-fn goodput(pen: &mut Pen, canvas: &Canvas, area: Area) {
+fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let Some(trend) = canvas.frame.view.metrics.clients().map(|figures| &figures.trend) else { return };
     let span = span(canvas);
     let least = (span.1.0 / 128).max(if span.1.0 > 20 * SECOND { SECOND } else { 0 });
     let [asked, sent, answered] =
         [0, 1, 3].map(|line| steps(&trend.lines[line], trend.width, least, 1.0 / trend.width.as_secs_f64()));
-    let line = |name, points, look| Line { name: canvas.say(name), points, look, is_stepped: true };
+    let line = |name, points, look| Line { name: canvas.translate(name), points, look, is_stepped: true };
     let lines = [
-        line(Text::Requests, &asked, Look::line(Ink::Soft, 1.0).dash("3 3")),
-        line(Text::Attempts, &sent, Look::line(Ink::Class1, 1.3)),
-        line(Text::RequestsInTime, &answered, Look::line(Ink::Good, 2.5)),
+        line(Text::Requests, &asked, Style::line(Colour::Soft, 1.0).dash("3 3")),
+        line(Text::Attempts, &sent, Style::line(Colour::Class1, 1.3)),
+        line(Text::RequestsInTime, &answered, Style::line(Colour::Good, 2.5)),
     ];
-    let title = canvas.say(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
+    let title = canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
     let top = Some(top(asked.iter().chain(&sent).chain(&answered)));
     let scale = Plot { title, lines: &lines, span, top, format: |value| short(value, 1) }.draw(pen, area);
     let mut outline = vec![(scale.area.x, scale.area.bottom())];
@@ -91,7 +91,7 @@ fn goodput(pen: &mut Pen, canvas: &Canvas, area: Area) {
         outline.extend([pair[0].0, pair[1].0].map(|at| (scale.x(at), scale.y(pair[0].1))));
     }
     outline.extend(answered.last().map(|last| (scale.x(last.0), scale.area.bottom())));
-    pen.polyline(&outline, Look::fill(Ink::Good).thin(0.14));
+    pen.polyline(&outline, Style::fill(Colour::Good).thin(0.14));
     faults(pen, canvas, scale);
     now(pen, canvas, scale);
 }
@@ -103,37 +103,41 @@ fn top<'a>(points: impl Iterator<Item = &'a (Time, f64)>) -> f64 {
     (most / step).ceil() * step
 }
 
-fn now(pen: &mut Pen, canvas: &Canvas, scale: Scale) {
+fn now(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let x = scale.x(canvas.frame.view.now);
-    pen.line([x, scale.area.y, x, scale.area.bottom()], Look::line(Ink::Accent, 1.5));
+    pen.line([x, scale.area.y, x, scale.area.bottom()], Style::line(Colour::Accent, 1.5));
 }
 
-fn faults(pen: &mut Pen, canvas: &Canvas, scale: Scale) {
-    let (frame, kind, mut free) = (canvas.frame, Type::new(12.0, Ink::Bad).bold(), f64::MIN);
+fn faults(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
+    let (frame, kind, mut free) = (canvas.frame, TextStyle::new(12.0, Colour::Bad).bold(), f64::MIN);
     let faults = past::faults(frame);
     for fault in &faults[faults.len().saturating_sub(24)..] {
         let [from, to] = [fault.from, fault.to.unwrap_or(frame.view.now)].map(|at| scale.x(at));
-        pen.rect([from, scale.area.y, (to - from).max(1.5), scale.area.height], 0.0, Look::fill(Ink::Bad).thin(0.13));
+        pen.rect(
+            [from, scale.area.y, (to - from).max(1.5), scale.area.height],
+            0.0,
+            Style::fill(Colour::Bad).thin(0.13),
+        );
         let name = fault.node.map(|node| frame.node_name(node)).unwrap_or_default();
-        let text = format!("{name} {}", canvas.say(fault.kind));
+        let text = format!("{name} {}", canvas.translate(fault.kind));
         if from >= free && from + width(kind, &text) <= scale.area.right() {
-            pen.haloed((from + 2.0, scale.area.y + 9.0), kind, Ink::Panel, text.trim());
+            pen.haloed((from + 2.0, scale.area.y + 9.0), kind, Colour::Panel, text.trim());
             free = from + width(kind, &text) + 8.0;
         }
     }
 }
 
-fn queue(pen: &mut Pen, canvas: &Canvas, area: Area) {
+fn queue(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let (series, span) = (&canvas.frame.view.metrics.series, span(canvas));
     let points = steps(&series.waiting, series.width, span.1.0 / 160, 1.0);
-    let lines = [Line { name: "", points: &points, look: Look::line(Ink::Class0, 2.0), is_stepped: true }];
-    let (title, top) = (canvas.say(Text::RequestsQueueChart), Some(top(points.iter())));
+    let lines = [Line { name: "", points: &points, look: Style::line(Colour::Class0, 2.0), is_stepped: true }];
+    let (title, top) = (canvas.translate(Text::RequestsQueueChart), Some(top(points.iter())));
     let scale = Plot { title, lines: &lines, span, top, format: |value| short(value, 1) }.draw(pen, area);
     now(pen, canvas, scale);
 }
 
 /// A dot for each answer to a first try, and a larger diamond for each that took more.
-fn answers(pen: &mut Pen, canvas: &Canvas, classes: &[ClassId], hedge: Option<Duration>, area: Area) {
+fn answers(pen: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Option<Duration>, area: Area) {
     let trace = canvas.frame.trace();
     let events =
         past::since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| match (&event.kind, event.site) {
@@ -147,48 +151,53 @@ fn answers(pen: &mut Pen, canvas: &Canvas, classes: &[ClassId], hedge: Option<Du
         });
     let answers: Vec<_> = events.take(ANSWERS).collect();
     let top = Some(ticks::top(answers.iter().map(|answer| answer.1).fold(0.01, f64::max)));
-    let line = |name, ink| Line { name: canvas.say(name), points: &[], look: Look::line(ink, 4.0), is_stepped: false };
+    let line = |name, colour| Line {
+        name: canvas.translate(name),
+        points: &[],
+        look: Style::line(colour, 4.0),
+        is_stepped: false,
+    };
     let again = if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries };
-    let lines = [line(Text::RequestsFirst, Ink::Class0), line(again, Ink::Class1)];
-    let title = canvas.say(Text::RequestsAnswerChart);
+    let lines = [line(Text::RequestsFirst, Colour::Class0), line(again, Colour::Class1)];
+    let title = canvas.translate(Text::RequestsAnswerChart);
     let scale = Plot { title, lines: &lines, span: span(canvas), top, format: seconds }.draw(pen, area);
     let mut paths = [String::new(), String::new()];
     for (at, latency, is_retried) in answers {
         let shape = if is_retried { "m0 -4l4 4l-4 4l-4 -4z" } else { "m-1 -1h2v2h-2z" };
         let _ = write!(paths[usize::from(is_retried)], "M{} {}{shape}", number(scale.x(at)), number(scale.y(latency)));
     }
-    pen.path(&paths[0], Look::fill(Ink::Class0));
-    pen.path(&paths[1], Look::fill(Ink::Class1));
+    pen.path(&paths[0], Style::fill(Colour::Class0));
+    pen.path(&paths[1], Style::fill(Colour::Class1));
     if let Some(delay) = hedge {
         let y = scale.y(delay.as_secs_f64());
-        pen.line([scale.area.x, y, scale.area.right(), y], Look::line(Ink::Text, 1.0).dash("4 3"));
+        pen.line([scale.area.x, y, scale.area.right(), y], Style::line(Colour::Text, 1.0).dash("4 3"));
         let text = canvas.fill(Text::RequestsCopyAfter, &[&length(delay)]);
-        pen.haloed((scale.area.right(), y.max(scale.area.y + 16.0) - 4.0), small().end(), Ink::Panel, &text);
+        pen.haloed((scale.area.right(), y.max(scale.area.y + 16.0) - 4.0), small().end(), Colour::Panel, &text);
     }
     now(pen, canvas, scale);
 }
 
-pub fn alarm_state(alarm: &AlarmView) -> (Text, Ink) {
+pub fn alarm_state(alarm: &AlarmView) -> (Text, Colour) {
     match (alarm.firing, alarm.holds) {
-        (true, _) => (Text::AlarmFiring, Ink::Bad),
-        (false, true) => (Text::AlarmPending, Ink::Term3),
-        (false, false) => (Text::AlarmQuiet, Ink::Soft),
+        (true, _) => (Text::AlarmFiring, Colour::Bad),
+        (false, true) => (Text::AlarmPending, Colour::Term3),
+        (false, false) => (Text::AlarmQuiet, Colour::Soft),
     }
 }
 
 /// An alarm's name, with its state at the right end.
-fn alarm(pen: &mut Pen, canvas: &Canvas, place: usize, area: Area) {
+fn alarm(pen: &mut SvgBuilder, canvas: &Canvas, place: usize, area: Area) {
     let alarm = &alarms(canvas)[place];
-    let ((state, ink), kind) = (alarm_state(alarm), Type::new(12.0, Ink::OnClass).bold());
-    let (name, pill) = area.split_left(area.width - width(kind, canvas.say(state)) - 14.0, 4.0);
+    let ((state, colour), kind) = (alarm_state(alarm), TextStyle::new(12.0, Colour::OnClass).bold());
+    let (name, pill) = area.split_left(area.width - width(kind, canvas.translate(state)) - 14.0, 4.0);
     item(pen, &format!("alarm-{place}"), (0.0, 0.0), |pen| {
-        label(pen, (name.x, name.y + 15.0), Type::new(12.0, Ink::Text).bold(), name.width, &alarm.name);
-        pen.rect(pill, 10.0, Look::fill(ink));
-        inside(pen, pill, kind, &[canvas.say(state)]);
+        label(pen, (name.x, name.y + 15.0), TextStyle::new(12.0, Colour::Text).bold(), name.width, &alarm.name);
+        pen.rect(pill, 10.0, Style::fill(colour));
+        inside(pen, pill, kind, &[canvas.translate(state)]);
     });
 }
 
-pub fn alarms_in_line(pen: &mut Pen, canvas: &Canvas, area: Area) {
+pub fn alarms_in_line(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let count = alarms(canvas).len().min((area.width / 140.0) as usize);
     for place in 0..count {
         let cell = area.cell(place, [count, 1], GAP);
@@ -196,8 +205,8 @@ pub fn alarms_in_line(pen: &mut Pen, canvas: &Canvas, area: Area) {
     }
 }
 
-fn alarm_rows(pen: &mut Pen, canvas: &Canvas, area: Area) {
-    label(pen, (area.x, area.y + 12.0), heading(), area.width, canvas.say(Text::Alarms));
+fn alarm_rows(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+    label(pen, (area.x, area.y + 12.0), heading(), area.width, canvas.translate(Text::Alarms));
     let (session, rows) = (canvas.frame.session(), area.split_top(22.0, 0.0).1);
     let count = alarms(canvas).len().min((rows.height / 54.0) as usize);
     for (place, (view, rule)) in alarms(canvas).iter().zip(&session.scenario().alarms).take(count).enumerate() {
@@ -205,10 +214,10 @@ fn alarm_rows(pen: &mut Pen, canvas: &Canvas, area: Area) {
         alarm(pen, canvas, place, Area { height: 21.0, ..row });
         let (bound, value) = (rule.above.or(rule.below).unwrap_or(0.0), view.value.unwrap_or(0.0));
         let (bar, most) = (Area::new(row.x, row.y + 26.0, row.width, 8.0), (2.0 * bound).max(value).max(1e-9));
-        pen.rect(bar, 3.0, Look::fill(Ink::Line));
-        pen.rect(Area { width: bar.width * value / most, ..bar }, 3.0, Look::fill(alarm_state(view).1));
+        pen.rect(bar, 3.0, Style::fill(Colour::Line));
+        pen.rect(Area { width: bar.width * value / most, ..bar }, 3.0, Style::fill(alarm_state(view).1));
         let x = bar.x + bar.width * bound / most;
-        pen.line([x, bar.y - 3.0, x, bar.bottom() + 3.0], Look::line(Ink::Text, 2.0));
+        pen.line([x, bar.y - 3.0, x, bar.bottom() + 3.0], Style::line(Colour::Text, 2.0));
         let text = if rule.above.is_some() { Text::RequestsAlarmAbove } else { Text::RequestsAlarmBelow };
         let value = short(view.value.unwrap_or(f64::NAN), 1);
         label(pen, (row.x, row.y + 50.0), small(), row.width, &canvas.fill(text, &[&value, &short(bound, 2)]));

@@ -8,7 +8,7 @@ use switchyard::guard::{Circuit, Guard};
 use switchyard::policy::Policy;
 use switchyard::retry::Retry;
 use switchyard::world::Clients;
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
 /// The most readings of a gauge.
 const READINGS: usize = 3;
@@ -30,7 +30,7 @@ pub struct Reading {
     /// The value from which the policy acts, where that is neither end.
     pub mark: Option<f64>,
     pub circuit: Option<Circuit>,
-    pub ink: Ink,
+    pub colour: Colour,
 }
 
 impl Reading {
@@ -40,7 +40,14 @@ impl Reading {
             level.map(|value| if is_time { seconds((value * 100.0).round() / 100.0) } else { short(value, 1) });
         let text_is = |other| text == other;
         let is_tokens = text_is(Text::RequestsTokens) || text_is(Text::RequestsRetriesLeft);
-        Self { text: lang.fill(text, &[&part, &whole]), level, is_tokens, mark: None, circuit: None, ink: Ink::Accent }
+        Self {
+            text: lang.fill(text, &[&part, &whole]),
+            level,
+            is_tokens,
+            mark: None,
+            circuit: None,
+            colour: Colour::Accent,
+        }
     }
 }
 
@@ -49,7 +56,7 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else { return Vec::new() };
     let gauge = |family, names: Vec<&str>, readings| Gauge {
         is_on: !names.is_empty(),
-        title: if names.is_empty() { lang.say(family).to_owned() } else { names.join(" + ") },
+        title: if names.is_empty() { lang.translate(family).to_owned() } else { names.join(" + ") },
         readings,
     };
     let of_each = |count: usize, read: &dyn Fn(usize, Clients) -> Option<Reading>| {
@@ -58,7 +65,7 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
             let mut reading = read(place, source)?;
             if sources.len() > 1 {
                 reading.text = format!("{}: {}", frame.class_name(lang, source.class()), reading.text);
-                reading.ink = Ink::class(source.class().0);
+                reading.colour = Colour::class(source.class().0);
             }
             Some(reading)
         };
@@ -66,7 +73,7 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     };
     let (guards, rules) = (&policies.guard.0, &policies.admit.0);
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
-    let family = lang.say(Text::RetryFamily);
+    let family = lang.translate(Text::RetryFamily);
     let retry = retry.map(|policy| policy_name::<Retry>(lang, policy.entry()));
     let retry = retry.map_or_else(|| family.to_owned(), |name| lang.fill(Text::RequestsBecause, &[family, name]));
     let retries = sources.iter().any(|source| source.schedule().attempts > 1);

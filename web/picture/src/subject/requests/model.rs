@@ -10,7 +10,7 @@ use switchyard::failure::Failure;
 use switchyard::ids::{ClassId, NodeId, TaskId};
 use switchyard::trace::{Event, EventKind, Incident, Site, Trace};
 use switchyard::world::{Clients, World};
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
 /// Rates move on in steps, so that they can be read.
 const STEP: u64 = SECOND / 4;
@@ -60,7 +60,7 @@ pub struct Layer {
 
 pub struct Stream {
     pub name: String,
-    pub ink: Ink,
+    pub colour: Colour,
     pub sent: f64,
     /// Refused by guards, and by admission.
     pub refused: [f64; 2],
@@ -151,24 +151,24 @@ impl Layer {
         let serves = |node: &NodeId| sources.iter().any(|it| it.nodes().is_empty() || it.nodes().contains(node));
         let attempts_max = sources.iter().map(|source| source.schedule().attempts).max().unwrap_or(1);
         let hedge = sources[0].schedule().hedge;
-        let stream = |name: &str, ink| Stream { name: name.to_owned(), ink, sent: 0.0, refused: [0.0; 2] };
+        let stream = |name: &str, colour| Stream { name: name.to_owned(), colour, sent: 0.0, refused: [0.0; 2] };
         let mut streams: Vec<_> = match classes.len() {
-            1 if attempts_max == 1 => vec![stream(lang.say(Text::Requests), Ink::Class0)],
+            1 if attempts_max == 1 => vec![stream(lang.translate(Text::Requests), Colour::Class0)],
             1 => vec![
-                stream(lang.say(Text::RequestsFirst), Ink::Class0),
+                stream(lang.translate(Text::RequestsFirst), Colour::Class0),
                 stream(
-                    lang.say(if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries }),
-                    Ink::Class1,
+                    lang.translate(if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries }),
+                    Colour::Class1,
                 ),
             ],
-            _ => names.iter().zip(&classes).take(STREAMS).map(|(name, id)| stream(name, Ink::class(id.0))).collect(),
+            _ => names.iter().zip(&classes).take(STREAMS).map(|(name, id)| stream(name, Colour::class(id.0))).collect(),
         };
         if classes.len() > STREAMS {
             streams[STREAMS - 1].name = lang.fill(Text::PictureMore, &[&(classes.len() - STREAMS + 1).to_string()]);
         }
         Self {
             depth: sources[0].depth(),
-            name: names.join(lang.say(Text::ListComma)),
+            name: names.join(lang.translate(Text::ListComma)),
             nodes: frame.view.workers.iter().map(|worker| worker.id).filter(serves).collect(),
             clients: sources.iter().map(|source| source.count()).sum(),
             timeout: sources[0].timeout(),
@@ -200,8 +200,12 @@ impl Layer {
     }
 
     /// Red when more requests fail than are answered.
-    pub fn goodput_ink(&self) -> Ink {
-        if self.failed.sum() > self.answered || self.answered == 0.0 && self.asked > 0.0 { Ink::Bad } else { Ink::Good }
+    pub fn goodput_colour(&self) -> Colour {
+        if self.failed.sum() > self.answered || self.answered == 0.0 && self.asked > 0.0 {
+            Colour::Bad
+        } else {
+            Colour::Good
+        }
     }
 }
 

@@ -10,7 +10,7 @@ use crate::text::Text;
 use crate::wording::incident::{circuit_text, failure_texts};
 use std::fmt::Write as _;
 use switchyard::failure::Failure;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type, number};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
 
 /// The least width and height of a card.
 const CARD: [f64; 2] = [170.0, 44.0];
@@ -31,7 +31,7 @@ struct Pipe<'a> {
     out: Area,
 }
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, layer: &Layer, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, layer: &Layer, area: Area) {
     let pipe = Pipe::new(canvas, model, layer, area);
     let posts = if pipe.has_cards() { pipe.cards(pen) } else { pipe.line(pen) };
     if pipe.foot.height >= 40.0 {
@@ -93,7 +93,7 @@ impl<'a> Pipe<'a> {
     }
 
     /// The cards that have room, those that are on first. Returns where the guards and admission stand.
-    fn cards(&self, pen: &mut Pen) -> [f64; 2] {
+    fn cards(&self, pen: &mut SvgBuilder) -> [f64; 2] {
         let (gauges, mut posts) = (&self.layer.gauges, self.posts());
         let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD[0] { self.flows.x } else { self.head.x };
         let mut room = Area { x, width: self.flows.right() - x, ..self.head }.split_top(self.head.height - 6.0, 0.0).0;
@@ -118,11 +118,11 @@ impl<'a> Pipe<'a> {
     }
 
     /// Instead of cards: the layer's name, and its first reading or else its attempts.
-    fn line(&self, pen: &mut Pen) -> [f64; 2] {
+    fn line(&self, pen: &mut SvgBuilder) -> [f64; 2] {
         let (layer, canvas, y) = (self.layer, self.canvas, self.head.bottom() - 4.0);
         let size = if self.head.height >= 24.0 && !canvas.is_narrow() { 15.0 } else { 12.0 };
         let (bold, name) =
-            (Type::new(size, Ink::Text).bold(), Font::bold(size).cut(&layer.name, self.flows.width / 2.0));
+            (TextStyle::new(size, Colour::Text).bold(), Font::bold(size).cut(&layer.name, self.flows.width / 2.0));
         pen.text(self.flows.x, y, bold, &name);
         let mut room = Area { y: y - 11.0, height: 12.0, ..self.flows }.split_left(width(bold, &name), 4.0).1;
         let reading = layer.gauges.iter().flat_map(|gauge| &gauge.readings).next();
@@ -132,7 +132,7 @@ impl<'a> Pipe<'a> {
             cards::level(pen, reading, bar.inset(6.0, 0.0));
         }
         let text = match reading.map(|reading| (reading.circuit, &reading.text)) {
-            Some((Some(circuit), _)) => canvas.fill(Text::BreakerIs, &[canvas.say(circuit_text(circuit))]),
+            Some((Some(circuit), _)) => canvas.fill(Text::BreakerIs, &[canvas.translate(circuit_text(circuit))]),
             Some((None, text)) => text.clone(),
             None if layer.attempts_max > 1 => canvas.fill(Text::RequestsUpTo, &[&layer.attempts_max.to_string()]),
             None => String::new(),
@@ -142,44 +142,44 @@ impl<'a> Pipe<'a> {
     }
 
     /// Each stream, which narrows at the posts that refuse some of it.
-    fn flows(&self, pen: &mut Pen, posts: [f64; 2]) {
+    fn flows(&self, pen: &mut SvgBuilder, posts: [f64; 2]) {
         let streams = &self.layer.streams;
         let edges = [self.flows.x, posts[0], posts[1].max(posts[0]), self.flows.right()];
         for (place, stream) in streams.iter().enumerate() {
             let y = self.flows.cell(place, [1, streams.len()], 0.0).middle().1;
             let rates = [stream.sent + stream.refused[0], stream.sent, stream.sent - stream.refused[1]];
             for (ends, rate) in edges.windows(2).zip(rates) {
-                self.band(pen, [ends[0], ends[1]], y, rate, stream.ink);
+                self.band(pen, [ends[0], ends[1]], y, rate, stream.colour);
             }
             let first = if self.layer.gauges[1].is_on { posts[0] } else { posts[1] };
             item(pen, &format!("stream-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
-                tag(pen, (self.flows.x + 4.0, y), first - self.flows.x - 10.0, stream.ink, (&stream.name, rates[0]));
+                tag(pen, (self.flows.x + 4.0, y), first - self.flows.x - 10.0, stream.colour, (&stream.name, rates[0]));
             });
         }
         for (x, _) in posts.into_iter().zip(&self.layer.gauges[1..]).filter(|(_, gauge)| gauge.is_on) {
             let top = self.flows.y - if self.has_cards() { 6.0 } else { 0.0 };
-            pen.rect([x - 2.0, top, 4.0, self.flows.bottom() - top], 2.0, Look::fill(Ink::Text));
+            pen.rect([x - 2.0, top, 4.0, self.flows.bottom() - top], 2.0, Style::fill(Colour::Text));
         }
     }
 
     /// A stretch of a flow, with chevrons that move with the clock; a dashed line where nothing flows.
-    fn band(&self, pen: &mut Pen, [from, to]: [f64; 2], y: f64, rate: f64, ink: Ink) {
+    fn band(&self, pen: &mut SvgBuilder, [from, to]: [f64; 2], y: f64, rate: f64, colour: Colour) {
         let thick = self.thickness(rate);
         if thick == 0.0 {
-            return pen.line([from, y, to, y], Look::line(ink, 1.0).dash("4 4"));
+            return pen.line([from, y, to, y], Style::line(colour, 1.0).dash("4 4"));
         }
-        pen.rect([from, y - thick / 2.0, to - from + 0.5, thick], 0.0, Look::fill(ink));
+        pen.rect([from, y - thick / 2.0, to - from + 0.5, thick], 0.0, Style::fill(colour));
         let (mut path, half) = (String::new(), (thick / 2.0 - 2.0).min(7.0));
         let phase = (self.canvas.frame.view.now.0 % 1_000_000) as f64 / 1e6;
         let places = (0..).map(|step| ((from / 64.0).floor() + f64::from(step) + phase) * 64.0);
         for x in places.take_while(|x| x + half < to).filter(|x| *x > from && half > 2.0) {
             let _ = write!(path, "M{0} {1}l{2} {2}l-{2} {2}", number(x), number(y - half), number(half));
         }
-        pen.path(&path, Look::line(Ink::OnClass, 2.0).pale(0.55));
+        pen.path(&path, Style::line(Colour::OnClass, 2.0).pale(0.55));
     }
 
     /// An arrow downwards for what guards and admission refuse and what the server drops.
-    fn refusals(&self, pen: &mut Pen, posts: [f64; 2]) {
+    fn refusals(&self, pen: &mut SvgBuilder, posts: [f64; 2]) {
         let (mut free, y) = (self.foot.x, self.foot.y);
         let depth = if self.foot.height >= 70.0 { 30.0 } else { 22.0 };
         for (place, x) in [posts[0], posts[1], self.queue.right() - 20.0].into_iter().enumerate() {
@@ -189,14 +189,19 @@ impl<'a> Pipe<'a> {
             let outline = side.into_iter().chain(side.into_iter().rev().map(|(across, down)| (-across, down)));
             pen.polyline(
                 &outline.map(|(across, down)| (x + across, y + down)).collect::<Vec<_>>(),
-                Look::fill(Ink::Bad),
+                Style::fill(Colour::Bad),
             );
             let end = x - half - 9.0;
             item(pen, &format!("lost-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
                 let plain = self.canvas.fill(Text::RequestsRefused, &[&per_second(self.layer.lost[place].sum())]);
                 let text = if Font::bold(12.0).width(&text) <= end - free { &text } else { &plain };
                 let text = Font::bold(12.0).cut(text, end - free);
-                pen.haloed((end, y + depth - 7.0), Type::new(12.0, Ink::Bad).bold().end(), Ink::Stage, &text);
+                pen.haloed(
+                    (end, y + depth - 7.0),
+                    TextStyle::new(12.0, Colour::Bad).bold().end(),
+                    Colour::Stage,
+                    &text,
+                );
             });
             free = x + half + 9.0;
         }
@@ -204,18 +209,18 @@ impl<'a> Pipe<'a> {
 
     /// A rate with its chief reason.
     fn loss(&self, reasons: &Reasons) -> Option<String> {
-        let reason = self.canvas.say(failure_texts(reasons.chief()?)[0]);
+        let reason = self.canvas.translate(failure_texts(reasons.chief()?)[0]);
         Some(format!("{} {reason}", per_second(reasons.sum())))
     }
 
     /// The way back to the clients, with a dot for each request that waits on it; without retries, what fails.
-    fn retries(&self, pen: &mut Pen) {
+    fn retries(&self, pen: &mut SvgBuilder) {
         let (layer, canvas) = (self.layer, self.canvas);
         let high = if self.foot.height >= 70.0 { 42.0 } else { 24.0 };
         let [left, right] = [self.clients.middle().0.max(self.foot.x + 10.0), self.queue.x + 22.0];
         let (y, fails) = (self.foot.bottom() - high / 2.0, self.loss(&layer.failed));
         let fails = fails.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
-        let bad = Type::new(12.0, Ink::Bad).bold();
+        let bad = TextStyle::new(12.0, Colour::Bad).bold();
         if layer.attempts_max == 1 {
             let is_told = layer.lost.iter().any(|lost| lost.chief() == layer.failed.chief());
             return label(pen, (self.foot.x, y + 8.0), bad, right - self.foot.x, if is_told { "" } else { &fails });
@@ -224,32 +229,32 @@ impl<'a> Pipe<'a> {
         let [a, b, top, low] = [left, right, self.foot.y, y - 14.0].map(number);
         let way = format!("M{b} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{a} {low}V{top}", number(left + 14.0));
         let look = if thick > 0.0 {
-            Look::line(Ink::Class1, thick).pale(0.3)
+            Style::line(Colour::Class1, thick).pale(0.3)
         } else {
-            Look::line(Ink::Class1, 1.0).dash("4 4")
+            Style::line(Colour::Class1, 1.0).dash("4 4")
         };
         pen.path(&way, look);
-        pen.head((left, y), (left, self.foot.y + 1.0), Ink::Class1);
+        pen.head((left, y), (left, self.foot.y + 1.0), Colour::Class1);
         self.retry_words(pen, Area::new(left, y - high / 2.0, right - left, high), thick, &fails);
     }
 
     /// The words and the dots on a way back of this thickness.
-    fn retry_words(&self, pen: &mut Pen, area: Area, thick: f64, fails: &str) {
-        let ((middle, y), bad) = (area.middle(), Type::new(12.0, Ink::Bad).bold());
-        let kind = Type::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Ink::Text).bold().middle();
+    fn retry_words(&self, pen: &mut SvgBuilder, area: Area, thick: f64, fails: &str) {
+        let ((middle, y), bad) = (area.middle(), TextStyle::new(12.0, Colour::Bad).bold());
+        let kind = TextStyle::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Colour::Text).bold().middle();
         let room = area.width - 16.0;
         let texts = self.retry_texts();
         let text = texts.iter().find(|text| width(kind, text) <= room).unwrap_or(&texts[1]);
         let is_double = area.height > 30.0 && !fails.is_empty();
         let base = y + if is_double { -4.0 } else { 4.0 };
         let ground = Area::around((middle, base - 4.0), width(kind, text).min(room) + 10.0, 16.0);
-        pen.rect(ground, 4.0, Look::fill(Ink::Stage).thin(if thick < 8.0 { 1.0 } else { 0.0 }));
+        pen.rect(ground, 4.0, Style::fill(Colour::Stage).thin(if thick < 8.0 { 1.0 } else { 0.0 }));
         label(pen, (middle, base), kind, room, text);
         label(pen, (middle, y + 15.0), bad.middle(), room, if is_double { fails } else { "" });
         let columns = ((ground.x - area.x - 24.0) / 9.0) as usize;
         for place in 0..self.layer.backing_off.min(3 * columns).min(90) {
             let down = [0.0, -8.0, 8.0][place % 3];
-            pen.circle(area.x + 22.0 + 9.0 * (place / 3) as f64, y + down, 3.4, Look::fill(Ink::Class1));
+            pen.circle(area.x + 22.0 + 9.0 * (place / 3) as f64, y + down, 3.4, Style::fill(Colour::Class1));
         }
     }
 
@@ -257,44 +262,45 @@ impl<'a> Pipe<'a> {
     fn retry_texts(&self) -> [String; 2] {
         let (layer, canvas, rate) = (self.layer, self.canvas, per_second(self.layer.retried));
         let short = match (layer.backing_off, layer.retried > 0.0) {
-            (0, false) => return [0; 2].map(|_| canvas.say(Text::RequestsNoneAgain).to_owned()),
+            (0, false) => return [0; 2].map(|_| canvas.translate(Text::RequestsNoneAgain).to_owned()),
             (0, true) => canvas.fill(Text::RequestsAgain, &[&rate]),
             (count, _) => canvas.fill(Text::RequestsBackingOff, &[&count.to_string()]),
         };
         let reason = layer.failed_attempts.chief();
         let why = match (layer.hedge.or(layer.timeout.filter(|_| reason == Some(Failure::Timeout))), reason) {
             (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&length(wait)]),
-            (None, Some(reason)) => canvas.say(failure_texts(reason)[0]).to_owned(),
+            (None, Some(reason)) => canvas.translate(failure_texts(reason)[0]).to_owned(),
             (None, None) => return [short.clone(), short],
         };
         [canvas.fill(Text::RequestsBecause, &[&why, &short]), short]
     }
 
     /// Instead of arrows below the flows: the greatest loss.
-    fn footnote(&self, pen: &mut Pen) {
+    fn footnote(&self, pen: &mut SvgBuilder) {
         let all = self.layer.lost.iter().chain([&self.layer.failed_attempts, &self.layer.failed]);
         let worst = all.reduce(|most, other| if other.sum() > most.sum() + 1e-9 { other } else { most });
         let text = worst.and_then(|reasons| self.loss(reasons)).unwrap_or_default();
-        let bad = Type::new(12.0, Ink::Bad).bold();
+        let bad = TextStyle::new(12.0, Colour::Bad).bold();
         label(pen, (self.flows.x, self.foot.y + 12.0), bad, self.flows.width, &text);
     }
 
     /// What leaves the servers: answers in time, and wasted work.
-    fn outcome(&self, pen: &mut Pen) {
+    fn outcome(&self, pen: &mut SvgBuilder) {
         let (layer, canvas, out) = (self.layer, self.canvas, self.out);
-        let both = [(Text::RequestsInTime, layer.answered, Ink::Good), (Text::RequestsWasted, layer.wasted, Ink::Soft)];
-        for (place, (name, rate, ink)) in both.into_iter().enumerate() {
+        let both =
+            [(Text::RequestsInTime, layer.answered, Colour::Good), (Text::RequestsWasted, layer.wasted, Colour::Soft)];
+        for (place, (name, rate, colour)) in both.into_iter().enumerate() {
             let (y, half) = (out.cell(place, [1, 2], 0.0).middle().1, self.thickness(rate) / 2.0);
             let end = out.right() - 11.0;
-            self.band(pen, [out.x, end], y, rate, ink);
+            self.band(pen, [out.x, end], y, rate, colour);
             if place == 1 && half > 0.0 {
-                pen.hatch([out.x, y - half, end - out.x, 2.0 * half], 9.0, Look::line(Ink::Stage, 1.0));
+                pen.hatch([out.x, y - half, end - out.x, 2.0 * half], 9.0, Style::line(Colour::Stage, 1.0));
             }
-            pen.polyline(&[(end, y - half.max(4.0)), (out.right(), y), (end, y + half.max(4.0))], Look::fill(ink));
+            pen.polyline(&[(end, y - half.max(4.0)), (out.right(), y), (end, y + half.max(4.0))], Style::fill(colour));
             if !canvas.is_narrow() {
-                tag(pen, (out.x + 3.0, y), out.width - 12.0, ink, (canvas.say(name), rate));
+                tag(pen, (out.x + 3.0, y), out.width - 12.0, colour, (canvas.translate(name), rate));
             } else if place == 1 && rate > 0.0 {
-                let text = format!("{} {}", canvas.say(name), per_second(rate));
+                let text = format!("{} {}", canvas.translate(name), per_second(rate));
                 let room = out.right() - self.queue.x - 34.0;
                 label(pen, (out.right(), self.foot.bottom() - 3.0), small().bold().end(), room, &text);
             }
@@ -302,21 +308,22 @@ impl<'a> Pipe<'a> {
     }
 
     /// Above the outcome of the outermost layer.
-    fn goodput(&self, pen: &mut Pen) {
+    fn goodput(&self, pen: &mut SvgBuilder) {
         let (layer, canvas, out) = (self.layer, self.canvas, self.out);
         let room = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.head };
-        let (name, value) = (canvas.say(Text::RequestsGoodput), per_second(layer.answered));
+        let (name, value) = (canvas.translate(Text::RequestsGoodput), per_second(layer.answered));
         if layer.depth == 0 && !canvas.is_narrow() {
             let note = canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.asked)]);
             item(pen, "goodput", (0.0, 0.0), |pen| match room.height {
                 80.0.. => {
-                    figure(pen, Area { y: room.bottom() - 78.0, ..room }, layer.goodput_ink(), [name, &value, &note])
+                    figure(pen, Area { y: room.bottom() - 78.0, ..room }, layer.goodput_colour(), [name, &value, &note])
                 }
                 54.0.. => {
-                    figure(pen, Area { y: room.bottom() - 54.0, ..room }, layer.goodput_ink(), [name, &value, ""])
+                    figure(pen, Area { y: room.bottom() - 54.0, ..room }, layer.goodput_colour(), [name, &value, ""])
                 }
                 _ => {
-                    let kind = Type::new(if out.width > 150.0 { 15.0 } else { 12.0 }, layer.goodput_ink()).bold();
+                    let kind =
+                        TextStyle::new(if out.width > 150.0 { 15.0 } else { 12.0 }, layer.goodput_colour()).bold();
                     label(pen, (room.x, room.bottom() - 3.0), kind, room.width, &format!("{name} {value}"));
                 }
             });
@@ -325,10 +332,10 @@ impl<'a> Pipe<'a> {
 }
 
 /// The name and the rate of a flow on a ground of its colour, which a thick flow swallows. The name gives way to the rate.
-fn tag(pen: &mut Pen, (x, y): (f64, f64), room: f64, ink: Ink, (name, rate): (&str, f64)) {
-    let (kind, rate) = (Type::new(12.0, Ink::OnClass).bold(), per_second(rate));
+fn tag(pen: &mut SvgBuilder, (x, y): (f64, f64), room: f64, colour: Colour, (name, rate): (&str, f64)) {
+    let (kind, rate) = (TextStyle::new(12.0, Colour::OnClass).bold(), per_second(rate));
     let name = Font::bold(12.0).cut(name, room - 12.0 - width(kind, &rate));
     let text = format!("{name} {rate}");
-    pen.rect([x, y - 8.5, width(kind, &text) + 8.0, 17.0], 5.0, Look::fill(ink));
+    pen.rect([x, y - 8.5, width(kind, &text) + 8.0, 17.0], 5.0, Style::fill(colour));
     pen.text(x + 4.0, y + 4.0, kind, &text);
 }

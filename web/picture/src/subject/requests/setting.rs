@@ -80,7 +80,7 @@ fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
     JITTERS[1..].contains(&policy.key()).then(|| {
         let (attempts, base, cap) =
             (policy.values().integer(0), policy.values().duration(1), policy.values().duration(2));
-        Knob::among(lang.say(Text::RetryFamily), policy.key(), &JITTERS, |key| {
+        Knob::among(lang.translate(Text::RetryFamily), policy.key(), &JITTERS, |key| {
             let name = RetryPolicy::new(key).map_or("", |other| policy_name::<Retry>(lang, other.entry()));
             Choice::new(
                 name,
@@ -95,7 +95,7 @@ fn jitter(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
 fn operator(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let (place, step) = scenario.alarms.iter().enumerate().find_map(|(place, it)| Some((place, it.then.first()?)))?;
     let own = Value::Duration(Duration(step.at.0));
-    numeric(lang.say(Text::RequestsReaction), &format!("alarms.{place}.then.0.at"), &own, &[0.0, 5.0, 15.0, 30.0])
+    numeric(lang.translate(Text::RequestsReaction), &format!("alarms.{place}.then.0.at"), &own, &[0.0, 5.0, 15.0, 30.0])
 }
 
 fn protection(scenario: &Scenario, lang: Lang) -> Knob {
@@ -106,13 +106,13 @@ fn protection(scenario: &Scenario, lang: Lang) -> Knob {
         (Text::RequestsShortQueue, "policies.admit", "queue_length"),
         (Text::RequestsNewestFirst, "policies.queue", "lifo"),
     ]
-    .map(|(name, path, value)| Choice::new(lang.say(name), path, value));
+    .map(|(name, path, value)| Choice::new(lang.translate(name), path, value));
     let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
     if chosen > 0 {
         choices[1..4].iter_mut().for_each(|it| it.sets.push(("policies.queue".to_owned(), "fcfs".to_owned())));
     }
     choices[chosen].sets.clear();
-    Knob { label: lang.say(Text::RequestsProtection).to_owned(), choices: choices.into(), chosen }
+    Knob { label: lang.translate(Text::RequestsProtection).to_owned(), choices: choices.into(), chosen }
 }
 
 fn propagation(scenario: &Scenario, lang: Lang) -> Knob {
@@ -120,13 +120,13 @@ fn propagation(scenario: &Scenario, lang: Lang) -> Knob {
     let label =
         lang.fill(Text::RequestsDeadline, &[&client.deadline.or(client.timeout).map(length).unwrap_or_default()]);
     Knob::among(label.trim(), &client.propagate.to_string(), &["false", "true"], |value| {
-        let name = lang.say(if value == "true" { Text::Propagate } else { Text::NotPropagated });
+        let name = lang.translate(if value == "true" { Text::Propagate } else { Text::NotPropagated });
         Choice::new(name, "policies.client.propagate", value)
     })
 }
 
 fn attempts(lang: Lang) -> Knob {
-    Knob::numeric(lang.say(Text::RequestsAttemptsMost), 1.0, &[2.0, 3.0, 4.0], |count| {
+    Knob::numeric(lang.translate(Text::RequestsAttemptsMost), 1.0, &[2.0, 3.0, 4.0], |count| {
         Choice::new(short(count, 0), "policies.retry", format!("{{fixed: {{attempts: {}}}}}", short(count, 0)))
     })
 }

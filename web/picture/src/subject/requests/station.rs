@@ -3,51 +3,56 @@
 use super::model::{Layer, per_second};
 use crate::subject::canvas::{item, touchable};
 use crate::subject::parts::{heading, inside, label, name, small, width};
-use crate::subject::{Canvas, Touch};
+use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::fmt::Write as _;
 use switchyard::view::{Health, WorkerView};
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type, number};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
 
 /// The sides of a cell of the queue, of which the largest is taken that has room for all.
 const CELLS: [f64; 11] = [26.0, 21.0, 18.0, 15.0, 13.0, 11.0, 10.0, 9.0, 8.0, 7.0, 6.0];
 
-pub fn boxed(pen: &mut Pen, area: Area) {
-    pen.rect(area.inset(0.5, 0.5), 8.0, Look::fill(Ink::Panel).edge(Ink::Strong, 1.0));
+pub fn boxed(pen: &mut SvgBuilder, area: Area) {
+    pen.rect(area.inset(0.5, 0.5), 8.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
 }
 
 /// Lines in the middle of an area, as many of the first as it holds.
-fn stacked(pen: &mut Pen, area: Area, lines: &[(Type, &str)]) {
-    let height = |lines: &[(Type, &str)]| lines.iter().map(|(kind, _)| kind.size * 1.35).sum::<f64>();
+fn stacked(pen: &mut SvgBuilder, area: Area, lines: &[(TextStyle, &str)]) {
+    let height = |lines: &[(TextStyle, &str)]| lines.iter().map(|(kind, _)| kind.size * 1.35).sum::<f64>();
     let count = (1..=lines.len()).rfind(|count| height(&lines[..*count]) <= area.height).unwrap_or(0);
     let mut y = area.middle().1 - height(&lines[..count]) / 2.0;
     for (kind, text) in &lines[..count] {
         let size = (kind.size * (area.width - 8.0) / (width(*kind, text) + 1.0)).clamp(11.0, kind.size);
-        label(pen, (area.middle().0, y + kind.size), Type { size, ..*kind }.middle(), area.width - 4.0, text);
+        label(pen, (area.middle().0, y + kind.size), TextStyle { size, ..*kind }.middle(), area.width - 4.0, text);
         y += kind.size * 1.35;
     }
 }
 
 /// The clients, or in a chain the layer that calls.
-pub fn clients(pen: &mut Pen, canvas: &Canvas, (layer, caller): (&Layer, Option<&Layer>), area: Area) {
+pub fn clients(pen: &mut SvgBuilder, canvas: &Canvas, (layer, caller): (&Layer, Option<&Layer>), area: Area) {
     boxed(pen, area);
     let count = canvas.lang.count(layer.clients as u64, Text::OneClient, Text::RequestsClients);
     let title = caller.map_or(&count, |caller| &caller.name);
-    let big = Type::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Ink::Text).bold();
+    let big = TextStyle::new(if area.height < 80.0 { 13.0 } else { 24.0 }, Colour::Text).bold();
     let own = canvas.frame.view.metrics.clients().into_iter().flat_map(|figures| &figures.each);
     let each: Vec<_> = own.filter(|client| layer.classes.contains(&client.class)).take(24).collect();
     let has_dots = each.len() > 2 && area.height >= 110.0;
     let (above, below) = area.split_top(area.height - if has_dots { 34.0 } else { 0.0 }, 0.0);
-    let title = (Type { size: big.size.min(15.0), ..name() }, title.as_str());
-    stacked(pen, above, &[title, (big, &per_second(layer.asked)), (small(), canvas.say(Text::Requests))]);
+    let title = (TextStyle { size: big.size.min(15.0), ..name() }, title.as_str());
+    stacked(pen, above, &[title, (big, &per_second(layer.asked)), (small(), canvas.translate(Text::Requests))]);
     for (place, client) in each.iter().enumerate().filter(|_| has_dots) {
         let (x, y) = below.inset(10.0, 4.0).cell(place, [each.len().div_ceil(2), 2], 0.0).middle();
-        pen.circle(x, y, 4.0, if client.open > 0 { Look::fill(Ink::Class0) } else { Look::line(Ink::Strong, 1.0) });
+        pen.circle(
+            x,
+            y,
+            4.0,
+            if client.open > 0 { Style::fill(Colour::Class0) } else { Style::line(Colour::Strong, 1.0) },
+        );
     }
 }
 
 /// A cell for each waiting attempt, from the server's side on. Where they are too many, every so-manieth.
-pub fn queue(pen: &mut Pen, layer: &Layer, area: Area) {
+pub fn queue(pen: &mut SvgBuilder, layer: &Layer, area: Area) {
     boxed(pen, area);
     let inner = area.inset(5.0, 4.0);
     let grid = |side: f64| [inner.width, inner.height].map(|length| ((length / side) as usize).max(1));
@@ -66,18 +71,19 @@ pub fn queue(pen: &mut Pen, layer: &Layer, area: Area) {
             let _ = write!(slashes, "M{x} {y}m0 {length}l{length} -{length}");
         }
     }
-    let looks = layer.streams.iter().map(|stream| Look::fill(stream.ink)).chain([Look::fill(Ink::Strong).thin(0.4)]);
+    let looks =
+        layer.streams.iter().map(|stream| Style::fill(stream.colour)).chain([Style::fill(Colour::Strong).thin(0.4)]);
     paths.iter().zip(looks).for_each(|(path, look)| pen.path(path, look));
-    pen.path(&slashes, Look::line(Ink::Strong, 1.0));
+    pen.path(&slashes, Style::line(Colour::Strong, 1.0));
 }
 
 /// The numbers of waiting and of abandoned attempts, at the lower edge of an area.
-pub fn queue_words(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
+pub fn queue_words(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let (abandoned, mut y) = (layer.abandoned(), area.bottom() - 4.0);
     if area.height >= 36.0 {
         let (swatch, count) = (Area::new(area.x, y - 10.0, 11.0, 11.0), abandoned.to_string());
-        pen.rect(swatch, 0.0, Look::fill(Ink::Strong).thin(0.4));
-        pen.line([swatch.x, swatch.bottom(), swatch.right(), swatch.y], Look::line(Ink::Strong, 1.0));
+        pen.rect(swatch, 0.0, Style::fill(Colour::Strong).thin(0.4));
+        pen.line([swatch.x, swatch.bottom(), swatch.right(), swatch.y], Style::line(Colour::Strong, 1.0));
         let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned].map(|it| canvas.fill(it, &[&count]));
         let text = if width(small(), &long) <= area.width - 16.0 { long } else { short };
         item(pen, &format!("abandoned-{}", layer.depth), (0.0, 0.0), |pen| {
@@ -94,10 +100,10 @@ pub fn queue_words(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
     let most = if area.height >= 80.0 { 24.0 } else { (area.height / 2.0).clamp(12.0, 15.0) };
     let size = (most * area.width / (Font::bold(most).width(&text) + 1.0)).clamp(11.0, most);
     item(pen, &format!("waiting-{}", layer.depth), (0.0, 0.0), |pen| {
-        label(pen, (area.x, y), Type::new(size, Ink::Text).bold(), area.width, &text);
+        label(pen, (area.x, y), TextStyle::new(size, Colour::Text).bold(), area.width, &text);
     });
     if area.height >= 80.0 {
-        label(pen, (area.x, y - 30.0), heading(), area.width, canvas.say(Text::RequestsQueue));
+        label(pen, (area.x, y - 30.0), heading(), area.width, canvas.translate(Text::RequestsQueue));
     }
 }
 
@@ -113,7 +119,7 @@ pub fn trouble(worker: &WorkerView) -> Option<Text> {
 }
 
 /// One server with its rate, or a tile for each of several; of many, those in trouble first.
-pub fn servers(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
+pub fn servers(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
     let all = || layer.nodes.iter().filter_map(|node| canvas.frame.worker(*node));
     let (count, columns) = (layer.nodes.len(), if layer.nodes.len() > 2 { 2 } else { 1 });
     let rows = count.div_ceil(columns).min((area.height / 18.0) as usize).clamp(1, 3);
@@ -121,7 +127,7 @@ pub fn servers(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
     let is_first = |worker: &&WorkerView| shown == count || trouble(worker).is_some();
     for (place, worker) in all().filter(is_first).chain(all().filter(|it| !is_first(it))).take(shown).enumerate() {
         let tile = area.cell(place, [columns, rows], 2.0);
-        touchable(pen, Touch::Worker(worker.id), &worker.name, |pen| server(pen, canvas, layer, worker, tile));
+        touchable(pen, ClickAction::Worker(worker.id), &worker.name, |pen| server(pen, canvas, layer, worker, tile));
     }
     if shown < count {
         let tile = area.cell(shown, [columns, rows], 2.0);
@@ -130,20 +136,21 @@ pub fn servers(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
     }
 }
 
-fn server(pen: &mut Pen, canvas: &Canvas, layer: &Layer, worker: &WorkerView, area: Area) {
+fn server(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerView, area: Area) {
     let (trouble, is_busy) = (trouble(worker), !worker.running.is_empty());
     let look = match trouble {
-        Some(_) => Look::fill(Ink::BadWash).edge(Ink::Bad, 1.5).dash("5 3"),
-        None if is_busy => Look::fill(Ink::AccentWash).edge(Ink::Accent, 1.5),
-        None => Look::fill(Ink::Panel).edge(Ink::Strong, 1.0),
+        Some(_) => Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5).dash("5 3"),
+        None if is_busy => Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5),
+        None => Style::fill(Colour::Panel).edge(Colour::Strong, 1.0),
     };
     pen.rect(area.inset(0.5, 0.5), 8.0, look);
-    let title = (Type::new(if area.height < 60.0 { 12.0 } else { 15.0 }, Ink::Text).bold(), worker.name.as_str());
+    let title =
+        (TextStyle::new(if area.height < 60.0 { 12.0 } else { 15.0 }, Colour::Text).bold(), worker.name.as_str());
     let big: f64 = if area.height < 80.0 { 12.0 } else { 24.0 };
-    let state = canvas.say(trouble.unwrap_or(if is_busy { Text::HeatBusy } else { Text::Idle }));
-    let state = (if trouble.is_some() { Type::new(big.min(16.0), Ink::Bad).bold() } else { small() }, state);
+    let state = canvas.translate(trouble.unwrap_or(if is_busy { Text::HeatBusy } else { Text::Idle }));
+    let state = (if trouble.is_some() { TextStyle::new(big.min(16.0), Colour::Bad).bold() } else { small() }, state);
     let rate = per_second(layer.served);
-    let served = [(Type::new(big, Ink::Text).bold(), rate.as_str()), (small(), canvas.say(Text::Served))];
+    let served = [(TextStyle::new(big, Colour::Text).bold(), rate.as_str()), (small(), canvas.translate(Text::Served))];
     match (layer.nodes.len(), trouble) {
         (1, None) => stacked(pen, area, &[title, served[0], served[1]]),
         (1, Some(_)) => stacked(pen, area, &[title, state, served[0]]),

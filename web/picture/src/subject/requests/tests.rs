@@ -7,7 +7,7 @@ use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::guard::Circuit;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::view::Health;
 
 const CROWD: &str = "version: 1
@@ -46,7 +46,7 @@ fn texts(frame: &Frame, key: &str) -> String {
 
 #[test]
 fn it_is_sound() {
-    assert_is_sound(Subject::Requests, &[CROWD, CHAIN]);
+    assert_is_sound(PictureKind::Requests, &[CROWD, CHAIN]);
 }
 
 #[test]
@@ -147,7 +147,9 @@ fn work_on_forgotten_tasks_counts_as_served() {
 fn each_knob_changes_the_result() {
     let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
     // Without a fault no protection has anything to do.
-    for (key, scenario) in scenarios.filter(|(key, it)| Subject::of(it) == Subject::Requests && *key != "retry-storm") {
+    for (key, scenario) in
+        scenarios.filter(|(key, it)| PictureKind::of(it) == PictureKind::Requests && *key != "retry-storm")
+    {
         let result = |choice: &crate::subject::Choice| {
             let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);

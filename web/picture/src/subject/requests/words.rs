@@ -8,7 +8,7 @@ use crate::numbers::{length, percent, seconds, short};
 use crate::subject::past;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::incident::{circuit_text, failure_texts};
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use switchyard::failure::Failure;
 use switchyard::guard::Circuit;
 use switchyard::view::ClientFigures;
@@ -20,7 +20,7 @@ pub fn brief(name: &str) -> String {
 }
 
 /// What the captions of a moment are made from.
-struct Teller<'a> {
+struct CaptionContext<'a> {
     frame: &'a Frame,
     lang: Lang,
     model: &'a Model,
@@ -29,28 +29,28 @@ struct Teller<'a> {
     figures: &'a ClientFigures,
 }
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::of(frame, lang);
     let (Some(layer), Some(figures)) = (model.layers.first(), frame.view.metrics.clients()) else {
-        return Story { said: lang.say(Text::RequestsNoneYet).to_owned(), more: String::new() };
+        return StageCaption { said: lang.translate(Text::RequestsNoneYet).to_owned(), more: String::new() };
     };
-    let teller = Teller { frame, lang, model: &model, layer, figures };
+    let teller = CaptionContext { frame, lang, model: &model, layer, figures };
     if frame.view.over {
         return teller.result();
     }
     let news = [
-        Teller::alarm,
-        Teller::breaker,
-        Teller::multiplied,
-        Teller::refusal,
-        Teller::fault,
-        Teller::storm,
-        Teller::retries,
+        CaptionContext::alarm,
+        CaptionContext::breaker,
+        CaptionContext::multiplied,
+        CaptionContext::refusal,
+        CaptionContext::fault,
+        CaptionContext::storm,
+        CaptionContext::retries,
     ];
     news.iter().find_map(|news| news(&teller)).unwrap_or_else(|| teller.rates())
 }
 
-impl Teller<'_> {
+impl CaptionContext<'_> {
     fn fill(&self, text: Text, values: &[&dyn ToString]) -> String {
         let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
         self.lang.fill(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
@@ -60,7 +60,7 @@ impl Teller<'_> {
         self.fill(Text::RequestsSayGoodput, &[&per_second(self.layer.answered), &per_second(self.layer.asked)])
     }
 
-    fn result(&self) -> Story {
+    fn result(&self) -> StageCaption {
         let figures = self.figures;
         let said = self.fill(Text::RequestsResult, &[&figures.requests, &figures.answered, &figures.failed]);
         let unfinished = past::world(self.frame).progress().unfinished.filter(|it| it.stuck > 0);
@@ -68,20 +68,22 @@ impl Teller<'_> {
             [&short(figures.amplification, 2), &percent(figures.wasted), &seconds(figures.latency.p99)];
         let mut more = self.fill(Text::RequestsCosts, &costs);
         if let Some(chief) = figures.failures.iter().max_by_key(|count| count.requests) {
-            more = self
-                .fill(Text::RequestsMostly, &[&self.lang.say(failure_texts(chief.reason)[0]), &chief.requests, &more]);
+            more = self.fill(
+                Text::RequestsMostly,
+                &[&self.lang.translate(failure_texts(chief.reason)[0]), &chief.requests, &more],
+            );
         }
-        Story { said, more: unfinished.map_or(more, |it| unfinished_sentence(self.lang, &it)) }
+        StageCaption { said, more: unfinished.map_or(more, |it| unfinished_sentence(self.lang, &it)) }
     }
 
-    fn alarm(&self) -> Option<Story> {
+    fn alarm(&self) -> Option<StageCaption> {
         let alarms = &self.frame.view.metrics.resilience.as_ref()?.alarms;
         let alarm = alarms.iter().rfind(|alarm| alarm.firing)?;
         let said = self.fill(Text::RequestsSayAlarm, &[&brief(&alarm.name), &short(alarm.value?, 1)]);
-        Some(Story { said, more: self.fault().map_or_else(|| self.goodput(), |fault| fault.said) })
+        Some(StageCaption { said, more: self.fault().map_or_else(|| self.goodput(), |fault| fault.said) })
     }
 
-    fn breaker(&self) -> Option<Story> {
+    fn breaker(&self) -> Option<StageCaption> {
         let layers = self.model.layers.iter();
         let mut readings = layers.flat_map(|layer| layer.gauges[1].readings.iter().map(move |it| (layer, it)));
         let (layer, reading) = readings.find(|(_, it)| it.circuit > Some(Circuit::Closed))?;
@@ -91,19 +93,19 @@ impl Teller<'_> {
             _ => self.fill(Text::RequestsSayHalfOpen, &[&short(part, 0), &short(whole, 0)]),
         };
         let healthy = || self.fill(Text::RequestsSayRests, &[&layer.queue.len()]);
-        Some(Story { said, more: self.fault().map_or_else(healthy, |fault| fault.said) })
+        Some(StageCaption { said, more: self.fault().map_or_else(healthy, |fault| fault.said) })
     }
 
-    fn multiplied(&self) -> Option<Story> {
+    fn multiplied(&self) -> Option<StageCaption> {
         let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
         let values: [&dyn ToString; 3] = [&per_second(self.layer.asked), &per_second(last.sent()), &brief(&last.name)];
         let more = self.fill(Text::RequestsSayEachLayer, &[&last.attempts_max]);
         (last.sent() > 1.5 * self.layer.asked)
-            .then(|| Story { said: self.fill(Text::RequestsSayMultiplied, &values), more })
+            .then(|| StageCaption { said: self.fill(Text::RequestsSayMultiplied, &values), more })
     }
 
     /// Refusals of guards and admission, and drops by their rules or by deadlines.
-    fn refusal(&self) -> Option<Story> {
+    fn refusal(&self) -> Option<StageCaption> {
         let places = self.model.layers.iter().flat_map(|layer| [0, 1, 2].map(|place| (layer, place)));
         let (layer, place, reason) =
             places.filter_map(|(layer, place)| Some((layer, place, layer.lost[place].chief()?))).next()?;
@@ -123,28 +125,32 @@ impl Teller<'_> {
             2 => self.fill(Text::RequestsSayDropped, &[&brief(&self.server(layer)), &lost]),
             _ => self.fill(Text::RequestsSayRefused, &[&brief(&layer.gauges[place + 1].title), &lost, &all]),
         };
-        let more = self.fill(Text::RequestsSayWhy, &[&self.lang.say(failure_texts(reason)[1]), &self.goodput()]);
-        Some(Story { said, more: if reason == Failure::BreakerOpen { self.goodput() } else { more } })
+        let more = self.fill(Text::RequestsSayWhy, &[&self.lang.translate(failure_texts(reason)[1]), &self.goodput()]);
+        Some(StageCaption { said, more: if reason == Failure::BreakerOpen { self.goodput() } else { more } })
     }
 
     /// What a layer's workers are called.
     fn server(&self, layer: &Layer) -> String {
-        if self.model.layers.len() > 1 { layer.name.clone() } else { self.lang.say(Text::RequestsServer).to_owned() }
+        if self.model.layers.len() > 1 {
+            layer.name.clone()
+        } else {
+            self.lang.translate(Text::RequestsServer).to_owned()
+        }
     }
 
-    fn fault(&self) -> Option<Story> {
+    fn fault(&self) -> Option<StageCaption> {
         let (worker, state) = self.frame.view.workers.iter().find_map(|it| Some((it, trouble(it)?)))?;
         let layer = self.model.layers.iter().find(|layer| layer.nodes.contains(&worker.id))?;
-        let (name, state) = (brief(&worker.name), self.lang.say(state));
+        let (name, state) = (brief(&worker.name), self.lang.translate(state));
         let said = match layer.backing_off {
             0 => self.fill(Text::RequestsSayFault, &[&name, &state, &layer.queue.len()]),
             count => self.fill(Text::RequestsSayFaultBackoff, &[&name, &state, &count]),
         };
-        (state != self.lang.say(Text::Removed)).then(|| Story { said, more: self.goodput() })
+        (state != self.lang.translate(Text::Removed)).then(|| StageCaption { said, more: self.goodput() })
     }
 
     /// Work for clients that have left.
-    fn storm(&self) -> Option<Story> {
+    fn storm(&self) -> Option<StageCaption> {
         let layer = self.model.layers.iter().rfind(|it| it.abandoned() > 0 && it.wasted > 0.0 && it.hedge.is_none())?;
         let faults = past::faults(self.frame);
         let [goodput, asked] = [self.layer.answered, self.layer.asked].map(per_second);
@@ -156,10 +162,10 @@ impl Teller<'_> {
             None => self.fill(Text::RequestsSayAbandoned, &[&layer.abandoned(), &layer.queue.len()]),
         };
         let rates = [layer.sent(), layer.retried, layer.served, layer.wasted].map(per_second);
-        Some(Story { said, more: self.lang.fill(Text::RequestsSayLoad, &rates.each_ref().map(String::as_str)) })
+        Some(StageCaption { said, more: self.lang.fill(Text::RequestsSayLoad, &rates.each_ref().map(String::as_str)) })
     }
 
-    fn retries(&self) -> Option<Story> {
+    fn retries(&self) -> Option<StageCaption> {
         let (layer, rate) = (self.layer, per_second(self.layer.retried));
         let said = match (layer.hedge, layer.backing_off) {
             (None, count @ 1..) => self.fill(Text::RequestsSayBackoff, &[&count, &rate]),
@@ -167,13 +173,13 @@ impl Teller<'_> {
             (Some(delay), _) => self.fill(Text::RequestsSayHedged, &[&length(delay), &rate]),
             (None, _) => self.fill(Text::RequestsSayRetried, &[&rate, &per_second(layer.sent())]),
         };
-        Some(Story { said, more: self.goodput() })
+        Some(StageCaption { said, more: self.goodput() })
     }
 
-    fn rates(&self) -> Story {
+    fn rates(&self) -> StageCaption {
         let (layer, figures) = (self.layer, self.figures);
         let said = match () {
-            () if figures.requests == 0 => self.lang.say(Text::RequestsNoneYet).to_owned(),
+            () if figures.requests == 0 => self.lang.translate(Text::RequestsNoneYet).to_owned(),
             () if layer.asked + layer.answered == 0.0 => {
                 self.fill(Text::RequestsSayQuiet, &[&length(self.model.window)])
             }
@@ -182,14 +188,14 @@ impl Teller<'_> {
         let more = match layer.failed.chief() {
             Some(reason) => self.fill(
                 Text::RequestsSayFailing,
-                &[&per_second(layer.failed.sum()), &self.lang.say(failure_texts(reason)[1])],
+                &[&per_second(layer.failed.sum()), &self.lang.translate(failure_texts(reason)[1])],
             ),
             None => match layer.gauges.iter().find_map(|gauge| Some((gauge, gauge.readings.first()?))) {
                 Some((gauge, reading)) => self.fill(Text::RequestsTellState, &[&gauge.title, &reading.text]),
                 None => self.fill(Text::RequestsSaySoFar, &[&figures.answered, &figures.failed]),
             },
         };
-        Story { said, more }
+        StageCaption { said, more }
     }
 }
 
@@ -204,13 +210,14 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         sentences.push(lang.fill(Text::RequestsTellLayer, &values));
         for gauge in &layer.gauges {
             let circuit = gauge.readings.first().and_then(|reading| reading.circuit);
-            sentences.extend(circuit.map(|state| about(&gauge.title, lang.say(circuit_text(state)))));
+            sentences.extend(circuit.map(|state| about(&gauge.title, lang.translate(circuit_text(state)))));
             sentences.extend(gauge.readings.iter().map(|reading| about(&gauge.title, &reading.text)));
         }
     }
-    let troubled = frame.view.workers.iter().filter_map(|worker| Some(about(&worker.name, lang.say(trouble(worker)?))));
+    let troubled =
+        frame.view.workers.iter().filter_map(|worker| Some(about(&worker.name, lang.translate(trouble(worker)?))));
     sentences.extend(troubled.take(6));
     let alarms = frame.view.metrics.resilience.iter().flat_map(|view| &view.alarms).take(6);
-    sentences.extend(alarms.map(|alarm| about(&alarm.name, lang.say(alarm_state(alarm).0))));
+    sentences.extend(alarms.map(|alarm| about(&alarm.name, lang.translate(alarm_state(alarm).0))));
     sentences
 }

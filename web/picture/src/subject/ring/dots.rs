@@ -1,47 +1,47 @@
 //! Hundreds of dots in a few elements: those that look alike are the round ends of one path.
 
-use super::owners::{MOVED, State, Thing, ink};
+use super::owners::{MOVED, RingItem, State, colour};
 use std::fmt::Write as _;
-use switchyard_diagram::svg::{Area, Element, Ink, Look, Pen, number};
+use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, number};
 
 /// By colour and size in hundredths of the usual one, the path so far.
 #[derive(Default)]
-pub struct Dots(Vec<(Ink, u8, String)>);
+pub struct Dots(Vec<(Colour, u8, String)>);
 
 impl Dots {
-    pub fn add(&mut self, (x, y): (f64, f64), ink: Ink, size: u8) {
-        let place = self.0.iter().position(|it| (it.0, it.1) == (ink, size)).unwrap_or_else(|| {
-            self.0.push((ink, size, String::new()));
+    pub fn add(&mut self, (x, y): (f64, f64), colour: Colour, size: u8) {
+        let place = self.0.iter().position(|it| (it.0, it.1) == (colour, size)).unwrap_or_else(|| {
+            self.0.push((colour, size, String::new()));
             self.0.len() - 1
         });
         let _ = write!(self.0[place].2, "M{} {}h.01", number(x), number(y));
     }
 
-    pub fn hollow(&mut self, at: (f64, f64), ink: Ink, size: u8) {
-        self.add(at, ink, size);
-        self.add(at, Ink::Panel, size - 24);
+    pub fn hollow(&mut self, at: (f64, f64), colour: Colour, size: u8) {
+        self.add(at, colour, size);
+        self.add(at, Colour::Panel, size - 24);
     }
 
     /// A thing in its owner's colour. One that moved is larger, and one that is not there is hollow.
-    pub fn thing(&mut self, at: (f64, f64), thing: &Thing) {
+    pub fn thing(&mut self, at: (f64, f64), thing: &RingItem) {
         match (thing.state, thing.has_moved()) {
-            (State::There, false) => self.add(at, ink(thing.to), 56),
+            (State::There, false) => self.add(at, colour(thing.to), 56),
             (State::There, true) => {
                 self.add(at, MOVED, 86);
-                self.add(at, ink(thing.to), 40);
+                self.add(at, colour(thing.to), 40);
             }
-            (State::Missing, false) => self.hollow(at, ink(thing.to), 70),
+            (State::Missing, false) => self.hollow(at, colour(thing.to), 70),
             (State::Missing, true) => self.hollow(at, MOVED, 90),
-            (State::Lost, _) => self.add(at, Ink::Bad, 100),
+            (State::Lost, _) => self.add(at, Colour::Bad, 100),
         }
     }
 
     /// Larger dots come first, so that a small one can lie on a large one.
-    pub fn draw(self, pen: &mut Pen, pitch: f64) {
+    pub fn draw(self, pen: &mut SvgBuilder, pitch: f64) {
         pen.within(Element::new("g").with("stroke-linecap", "round"), |pen| {
             for size in (0..=100).rev() {
-                for (ink, _, path) in self.0.iter().filter(|it| it.1 == size) {
-                    pen.path(path, Look::line(*ink, pitch * f64::from(size) / 100.0));
+                for (colour, _, path) in self.0.iter().filter(|it| it.1 == size) {
+                    pen.path(path, Style::line(*colour, pitch * f64::from(size) / 100.0));
                 }
             }
         });

@@ -1,7 +1,7 @@
 //! Keys or shards as grids, in numerical order: with their owners, and as two methods would move them.
 
 use super::dots::{Dots, Grid};
-use super::owners::{MOVED, Owners, State, Thing, ink};
+use super::owners::{MOVED, Owners, RingItem, State, colour};
 use super::words::figure;
 use crate::numbers::percent;
 use crate::subject::Canvas;
@@ -10,23 +10,23 @@ use crate::subject::balance::recent::Recent;
 use crate::subject::canvas::item;
 use crate::subject::parts::{inside, label, name, small, width};
 use crate::text::Text;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// So many things are tiles with their names.
 const TILES: usize = 24;
 
 /// What stands for the ring where a method has none.
-pub fn owners(pen: &mut Pen, canvas: &Canvas, owners: &Owners, recent: &Recent, area: Area) {
+pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, area: Area) {
     let (colour, [value, what, note]) = figure(canvas.frame, canvas.lang, owners, recent);
     let (big, kind) = match area.width < 400.0 {
-        true => (Type::new(30.0, colour).bold(), Type::new(12.0, Ink::Text)),
-        false => (Type::new(48.0, colour).bold(), Type::new(16.0, Ink::Text)),
+        true => (TextStyle::new(30.0, colour).bold(), TextStyle::new(12.0, Colour::Text)),
+        false => (TextStyle::new(48.0, colour).bold(), TextStyle::new(16.0, Colour::Text)),
     };
     item(pen, "figure", (area.x, area.y + big.size * 0.9), |pen| pen.text(0.0, 0.0, big, &value));
     let (x, y) = if area.width < 240.0 { (0.0, big.size + 12.0) } else { (width(big, &value) + 10.0, big.size * 0.45) };
     label(pen, (area.x + x, area.y + y), kind, area.width - x, &what);
     let below = y + kind.size + 4.0;
-    label(pen, (area.x + x, area.y + below), Type { size: kind.size.min(14.0), ..small() }, area.width - x, &note);
+    label(pen, (area.x + x, area.y + below), TextStyle { size: kind.size.min(14.0), ..small() }, area.width - x, &note);
     let rest = area.split_top(below, kind.size).1;
     let last = recent.shown(canvas.frame).and_then(|pick| owners.thing_of(canvas.frame, pick.task));
     if owners.things.len() <= TILES {
@@ -39,35 +39,35 @@ pub fn owners(pen: &mut Pen, canvas: &Canvas, owners: &Owners, recent: &Recent, 
     dots.draw(pen, grid.pitch);
     if let Some(place) = last.and_then(|last| owners.things.iter().position(|it| it.number == last.number)) {
         let (x, y) = grid.at(field, place);
-        pen.circle(x, y, grid.pitch * 0.55, Look::line(Ink::Text, 2.0));
+        pen.circle(x, y, grid.pitch * 0.55, Style::line(Colour::Text, 2.0));
     }
     label(pen, (foot.x, foot.bottom() - 3.0), small(), foot.width, &legend(canvas, owners, foot.width));
 }
 
 /// The signs that are in use, the rarest first, as many as fit.
 fn legend(canvas: &Canvas, owners: &Owners, room: f64) -> String {
-    let has = |is: fn(&Thing) -> bool| owners.things.iter().any(is);
+    let has = |is: fn(&RingItem) -> bool| owners.things.iter().any(is);
     let signs = [
         (has(|thing| thing.state == State::Lost), Text::RingDotLost),
         (has(|thing| thing.state == State::Missing), Text::RingDotMissing),
-        (has(Thing::has_moved), Text::RingDotMoved),
+        (has(RingItem::has_moved), Text::RingDotMoved),
         (true, Text::RingDotEach),
     ];
-    let mut parts: Vec<_> = signs.iter().filter(|sign| sign.0).map(|sign| canvas.say(sign.1)).collect();
+    let mut parts: Vec<_> = signs.iter().filter(|sign| sign.0).map(|sign| canvas.translate(sign.1)).collect();
     while parts.len() > 1 && width(small(), &parts.join(" · ")) > room {
         parts.pop();
     }
     parts.join(" · ")
 }
 
-fn tiles(pen: &mut Pen, canvas: &Canvas, owners: &Owners, last: Option<&Thing>, area: Area) {
+fn tiles(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last: Option<&RingItem>, area: Area) {
     let count = owners.things.len();
     let columns =
         ((count as f64 * area.width / area.height.max(1.0) / 1.3).sqrt().round() as usize).clamp(1, count.max(1));
     for (place, thing) in owners.things.iter().enumerate() {
         let tile = area.inset(2.0, 2.0).cell(place, [columns, count.div_ceil(columns)], area.width / 60.0);
         let is_last = last.is_some_and(|last| last.number == thing.number);
-        let look = Look::fill(if thing.state == State::Lost { Ink::Bad } else { ink(thing.to) });
+        let look = Style::fill(if thing.state == State::Lost { Colour::Bad } else { colour(thing.to) });
         let look = look.thin(if thing.state == State::Missing {
             0.04
         } else if is_last {
@@ -75,7 +75,7 @@ fn tiles(pen: &mut Pen, canvas: &Canvas, owners: &Owners, last: Option<&Thing>, 
         } else {
             0.16
         });
-        pen.rect(tile, 8.0, if thing.has_moved() { look.edge(MOVED, 3.0) } else { look.edge(ink(thing.to), 1.0) });
+        pen.rect(tile, 8.0, if thing.has_moved() { look.edge(MOVED, 3.0) } else { look.edge(colour(thing.to), 1.0) });
         let (to, size) =
             (canvas.frame.node_name(thing.to), (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0));
         let moved =
@@ -83,20 +83,20 @@ fn tiles(pen: &mut Pen, canvas: &Canvas, owners: &Owners, last: Option<&Thing>, 
         let (upper, lower) = tile.inset(0.0, tile.height / 10.0).split_top(tile.height * 0.36, 0.0);
         item(pen, &format!("thing-{place}"), (0.0, 0.0), |pen| {
             let names = [owners.name_of(canvas.lang, thing), thing.number.to_string()];
-            inside(pen, upper, Type::new((size * 0.6).max(11.0), Ink::Text), &[&names[0], &names[1]]);
-            let kind = Type::new(size, if thing.has_moved() { MOVED } else { ink(thing.to) }).bold();
+            inside(pen, upper, TextStyle::new((size * 0.6).max(11.0), Colour::Text), &[&names[0], &names[1]]);
+            let kind = TextStyle::new(size, if thing.has_moved() { MOVED } else { colour(thing.to) }).bold();
             inside(pen, lower, kind, &[&moved, &to]);
         });
     }
 }
 
 /// What moved, beside what the other method would have moved.
-pub fn compared(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area) {
+pub fn compared(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let even = canvas.fill(Text::RingEven, &[&percent(owners.least())]);
-    let area = titled(pen, area, name(), canvas.say(Text::RingSame), &even);
-    let own: Vec<_> = owners.things.iter().map(Thing::has_moved).collect();
+    let area = titled(pen, area, name(), canvas.translate(Text::RingSame), &even);
+    let own: Vec<_> = owners.things.iter().map(RingItem::has_moved).collect();
     let both = [
-        (&owners.method, &own, owners.share(Thing::has_moved)),
+        (&owners.method, &own, owners.share(RingItem::has_moved)),
         (&owners.other.0, &owners.other.1, owners.other_share()),
     ];
     for (side, (method, moves, share)) in both.into_iter().enumerate() {
@@ -104,17 +104,19 @@ pub fn compared(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area) {
         let (field, words) = half.split_left(half.width - 128.0, 10.0);
         let (grid, mut dots) = (Grid::new(field, moves.len(), 40.0), Dots::default());
         for (place, moves) in moves.iter().enumerate() {
-            let (ink, size) = if *moves { (MOVED, 86) } else { (Ink::Strong, 36) };
-            dots.add(grid.at(field, place), ink, size);
+            let (colour, size) = if *moves { (MOVED, 86) } else { (Colour::Strong, 36) };
+            dots.add(grid.at(field, place), colour, size);
         }
         dots.draw(pen, grid.pitch);
         let (x, y) = (field.x + grid.width() + 10.0, words.middle().1);
         let lines =
             Font::bold(12.0).wrap(method.name(canvas.lang), words.width, if words.height > 90.0 { 3 } else { 1 });
         for (line, text) in (0..).zip(lines.iter().rev()) {
-            pen.text(x, y - 8.0 - 14.0 * f64::from(line), Type::new(12.0, Ink::Text).bold(), text);
+            pen.text(x, y - 8.0 - 14.0 * f64::from(line), TextStyle::new(12.0, Colour::Text).bold(), text);
         }
         let share = canvas.fill(Text::BalancePercent, &[&percent(share)]);
-        item(pen, &format!("method-{side}"), (x, y), |pen| pen.text(0.0, 21.0, Type::new(28.0, MOVED).bold(), &share));
+        item(pen, &format!("method-{side}"), (x, y), |pen| {
+            pen.text(0.0, 21.0, TextStyle::new(28.0, MOVED).bold(), &share)
+        });
     }
 }

@@ -1,6 +1,6 @@
 //! The owners of keys: where a fresh balancer of the kind in force sends each, when all nodes are idle.
 
-use super::owners::{Method, Owners, State, THINGS, Thing, points};
+use super::owners::{Method, Owners, RingItem, State, THINGS, points};
 use crate::frame::Frame;
 use crate::subject::balance::columns::is_ejected;
 use crate::text::Text;
@@ -91,7 +91,7 @@ impl Question {
         let circles = nodes.each_ref().map(|nodes| Circle::of(policy, nodes));
         let thing = |(number, (from, to))| {
             let place = circles[1].as_ref().map_or(0.0, |circle| circle.place(Key::Numbered(number)));
-            Thing { number, place, from, to, state: State::There }
+            RingItem { number, place, from, to, state: State::There }
         };
         let on_ring = |side: usize| {
             let all = circles[side].iter().flat_map(Circle::points);

@@ -1,6 +1,6 @@
 //! The tasks on each node, each with its key, under the bound where loads have one.
 
-use super::owners::{MOVED, Method, Owners, ink};
+use super::owners::{MOVED, Method, Owners, colour};
 use crate::subject::Canvas;
 use crate::subject::balance::charts::titled;
 use crate::subject::balance::columns::chosen;
@@ -10,16 +10,16 @@ use crate::text::Text;
 use crate::ticks;
 use switchyard::balance::circle::bound;
 use switchyard::view::WorkerView;
-use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The most columns, and the most tasks in one that are told apart.
 const COLUMNS: usize = 12;
 const TASKS: usize = 10;
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area) {
-    let note = if owners.is_bounded() { canvas.say(Text::RingLoadsKeys) } else { "" };
-    let kind = if area.width < 400.0 { Type { size: 12.0, ..heading() } } else { name() };
-    let area = titled(pen, area, kind, canvas.say(Text::RingLoads), note);
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
+    let note = if owners.is_bounded() { canvas.translate(Text::RingLoadsKeys) } else { "" };
+    let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading() } } else { name() };
+    let area = titled(pen, area, kind, canvas.translate(Text::RingLoads), note);
     let workers = chosen(canvas.frame, COLUMNS, |_| false);
     let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
     let most = workers.iter().map(|worker| load(worker)).chain(bounds.iter().flatten().map(|it| it + 1)).max();
@@ -29,21 +29,21 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area) {
     for (place, worker) in workers.iter().enumerate() {
         let column = area.cell(place, [workers.len(), 1], 0.0);
         let (x, wide) = (column.middle().0, (column.width * 0.8).min(80.0));
-        pen.line([x - wide / 2.0, floor, x + wide / 2.0, floor], Look::line(ink(worker.id), 3.0));
+        pen.line([x - wide / 2.0, floor, x + wide / 2.0, floor], Style::line(colour(worker.id), 3.0));
         let digits = worker.name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
         let foot = Area::new(column.x, floor + 3.0, column.width, 13.0);
-        inside(pen, foot, Type::new(11.0, Ink::Text), &[&worker.name, digits]);
+        inside(pen, foot, TextStyle::new(11.0, Colour::Text), &[&worker.name, digits]);
         item(pen, &format!("load-{}", worker.id.0), (x, floor - 2.0), |pen| {
             stack(pen, canvas, owners, worker, [wide, each])
         });
         if let Some(y) = bounds[place].map(|bound| floor - 3.0 - each * bound as f64) {
-            pen.line([column.x, y, column.right(), y], Look::line(Ink::Bad, 1.5).dash("5 3"));
+            pen.line([column.x, y, column.right(), y], Style::line(Colour::Bad, 1.5).dash("5 3"));
         }
     }
     if let Some(bound) = bounds.iter().flatten().max() {
         // A node may hold more than the bound, which falls as tasks end.
         let above = workers.iter().rev().take(3).map(|worker| load(worker)).fold(*bound, usize::max);
-        let (kind, y) = (Type::new(11.0, Ink::Bad).bold().end(), floor - 7.0 - each * above as f64);
+        let (kind, y) = (TextStyle::new(11.0, Colour::Bad).bold().end(), floor - 7.0 - each * above as f64);
         if y > area.y + 6.0 {
             pen.text(area.right(), y, kind, &canvas.fill(Text::RingBound, &[&bound.to_string()]));
         }
@@ -64,21 +64,21 @@ fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usi
 }
 
 /// Upwards from the origin. A task has the colour of its key's owner, so one that overflowed stands out.
-fn stack(pen: &mut Pen, canvas: &Canvas, owners: &Owners, worker: &WorkerView, [wide, each]: [f64; 2]) {
+fn stack(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, worker: &WorkerView, [wide, each]: [f64; 2]) {
     if load(worker) > TASKS || each < 4.0 {
         let bar = Area::new(-wide / 2.0, -each * load(worker) as f64, wide, each * load(worker) as f64);
-        pen.rect(bar, 2.0, Look::fill(ink(worker.id)));
-        return inside(pen, bar, Type::new(11.0, Ink::OnClass).bold(), &[&load(worker).to_string()]);
+        pen.rect(bar, 2.0, Style::fill(colour(worker.id)));
+        return inside(pen, bar, TextStyle::new(11.0, Colour::OnClass).bold(), &[&load(worker).to_string()]);
     }
     for (place, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
         let block = Area::new(-wide / 2.0, -each * (place + 1) as f64, wide, each).inset(0.0, each.min(24.0) / 16.0);
         let thing = owners.thing_of(canvas.frame, task.id);
         let home = thing.filter(|_| owners.is_bounded()).map_or(worker.id, |thing| thing.to);
-        let look = Look::fill(ink(home));
+        let look = Style::fill(colour(home));
         pen.rect(block, 3.0, if home == worker.id { look } else { look.edge(MOVED, (each / 8.0).min(3.5)) });
         if let Some(thing) = thing {
             let names = [owners.name_of(canvas.lang, thing), thing.number.to_string()];
-            inside(pen, block, Type::new(11.0, Ink::OnClass).bold(), &[&names[0], &names[1]]);
+            inside(pen, block, TextStyle::new(11.0, Colour::OnClass).bold(), &[&names[0], &names[1]]);
         }
     }
 }

@@ -7,18 +7,18 @@ use switchyard::balance::BalancePolicy;
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::partition::Partitioner;
 use switchyard::world::World;
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
 /// The most things that are drawn; of more, a sample is.
 pub const THINGS: usize = 600;
 /// A ring with more points is not drawn as one.
 const POINTS: usize = 8_192;
 /// The colour of what moves, which no node has.
-pub const MOVED: Ink = Ink::Class1;
+pub const MOVED: Colour = Colour::Class1;
 
 /// A key, or one replica of a shard.
 #[derive(Clone, Copy)]
-pub struct Thing {
+pub struct RingItem {
     pub number: u32,
     /// Where it is on the ring, in turns.
     pub place: f64,
@@ -36,7 +36,7 @@ pub enum State {
     Lost,
 }
 
-impl Thing {
+impl RingItem {
     pub fn has_moved(&self) -> bool {
         self.from != self.to
     }
@@ -52,7 +52,7 @@ pub struct Owners {
     pub method: Method,
     /// The method that it is compared with, and whether each thing would move by that.
     pub other: (Method, Vec<bool>),
-    pub things: Vec<Thing>,
+    pub things: Vec<RingItem>,
     /// How many things there are, of which `things` may be a sample.
     pub total: usize,
     /// What things are called.
@@ -85,7 +85,7 @@ impl Owners {
     }
 
     /// The share of the things that are of a kind.
-    pub fn share(&self, is: impl Fn(&Thing) -> bool) -> f64 {
+    pub fn share(&self, is: impl Fn(&RingItem) -> bool) -> f64 {
         self.things.iter().filter(|thing| is(thing)).count() as f64 / self.things.len().max(1) as f64
     }
 
@@ -106,7 +106,7 @@ impl Owners {
     }
 
     /// The key of a task, where it is one of the things.
-    pub fn thing_of(&self, frame: &Frame, task: TaskId) -> Option<&Thing> {
+    pub fn thing_of(&self, frame: &Frame, task: TaskId) -> Option<&RingItem> {
         let key = with_world(frame, |world| world.task_detail(task)?.key)?;
         let number = match &frame.session().scenario().data {
             Some(data) => switchyard::partition::shard_of(&key, data.shards),
@@ -115,7 +115,7 @@ impl Owners {
         self.things.get(self.things.partition_point(|it| it.number < number)).filter(|it| it.number == number)
     }
 
-    pub fn name_of(&self, lang: Lang, thing: &Thing) -> String {
+    pub fn name_of(&self, lang: Lang, thing: &RingItem) -> String {
         match self.method {
             Method::Balancer(_) => switchyard::balance::Key::Numbered(thing.number).to_string(),
             Method::Partitioner(_) => lang.fill(Text::RingShard, &[&thing.number.to_string()]),
@@ -127,7 +127,7 @@ impl Method {
     pub fn name(&self, lang: Lang) -> &'static str {
         match self {
             Self::Balancer(policy) => balancer_name(lang, policy.key()),
-            Self::Partitioner(partitioner) => lang.say(named(*partitioner).1),
+            Self::Partitioner(partitioner) => lang.translate(named(*partitioner).1),
         }
     }
 }
@@ -143,9 +143,17 @@ pub fn with_world<T>(frame: &Frame, ask: impl FnOnce(&World) -> T) -> T {
     ask(session.beside_world().filter(|_| frame.side == Side::There).unwrap_or(session.world()))
 }
 
-pub fn ink(node: NodeId) -> Ink {
-    const INKS: [Ink; 8] =
-        [Ink::Class0, Ink::Class3, Ink::Class5, Ink::Class7, Ink::Class2, Ink::Term2, Ink::Term0, Ink::Class6];
+pub fn colour(node: NodeId) -> Colour {
+    const INKS: [Colour; 8] = [
+        Colour::Class0,
+        Colour::Class3,
+        Colour::Class5,
+        Colour::Class7,
+        Colour::Class2,
+        Colour::Term2,
+        Colour::Term0,
+        Colour::Class6,
+    ];
     INKS[node.index() % INKS.len()]
 }
 

@@ -1,22 +1,22 @@
 //! A row for each node with what it owns, what it has handed over, and the ways that things take.
 
 use super::dots::{Dots, Grid};
-use super::owners::{MOVED, Owners, ink};
+use super::owners::{MOVED, Owners, colour};
 use crate::subject::balance::charts::titled;
 use crate::subject::balance::columns::{absence, chosen, worker_label};
 use crate::subject::canvas::{item, touchable};
 use crate::subject::parts::{heading, inside, name, small};
-use crate::subject::{Canvas, Touch};
+use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::ids::NodeId;
 use switchyard::view::WorkerView;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most rows, and the least height of one.
 const ROWS: usize = 12;
 const LOWEST: f64 = 14.0;
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let changed = owners.changed().concat();
     let most = ROWS.min(((area.height - 20.0) / LOWEST) as usize);
     let workers = chosen(canvas.frame, most, |worker| changed.contains(&worker.id));
@@ -34,14 +34,14 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area) {
     let (grid, mut dots) = (Grid::new(field(0).inset(0.0, field(0).height * 0.08), longest, 26.0), Dots::default());
     for (place, worker) in workers.iter().enumerate() {
         if changed.contains(&worker.id) {
-            pen.rect(row(place).inset(-4.0, 0.5), 6.0, Look::fill(MOVED).thin(0.1));
+            pen.rect(row(place).inset(-4.0, 0.5), 6.0, Style::fill(MOVED).thin(0.1));
         }
         let (own, node) = (|| touched(worker.id).filter(|thing| thing.to == worker.id), worker.id);
         let kept = own().filter(|thing| !thing.has_moved());
         let all = kept.chain(own().filter(|thing| thing.has_moved())).chain(touched(node).filter(|it| it.to != node));
         for (cell, thing) in all.enumerate() {
             let at = grid.at(field(place), cell);
-            if thing.to == node { dots.thing(at, thing) } else { dots.hollow(at, Ink::Strong, 52) }
+            if thing.to == node { dots.thing(at, thing) } else { dots.hollow(at, Colour::Strong, 52) }
         }
         ends(pen, canvas, owners, worker, row(place), [left, right]);
     }
@@ -51,37 +51,44 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area) {
     flows(pen, owners, &workers, Area { x, width: (area.right() - right - x).min(2.0 * ways), ..area }, &y);
 }
 
-fn head(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area, rows: usize) -> Area {
+fn head(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area, rows: usize) -> Area {
     let hidden = owners.members[1].len().saturating_sub(rows);
     let note = match () {
         () if hidden > 0 => canvas.fill(Text::PictureMore, &[&hidden.to_string()]),
         () if owners.things.len() < owners.total => canvas.fill(Text::RingSample, &[&owners.things.len().to_string()]),
-        () if owners.has_changed() => canvas.say(Text::RingBeforeAfter).to_owned(),
+        () if owners.has_changed() => canvas.translate(Text::RingBeforeAfter).to_owned(),
         () => String::new(),
     };
-    let kind = if area.width < 400.0 { Type { size: 12.0, ..heading() } } else { name() };
-    titled(pen, area, kind, &canvas.fill(Text::RingRows, &[canvas.say(owners.noun)]), &note)
+    let kind = if area.width < 400.0 { TextStyle { size: 12.0, ..heading() } } else { name() };
+    titled(pen, area, kind, &canvas.fill(Text::RingRows, &[canvas.translate(owners.noun)]), &note)
 }
 
 /// A node's name at the left of its row, and its numbers at the right.
-fn ends(pen: &mut Pen, canvas: &Canvas, owners: &Owners, worker: &WorkerView, row: Area, [left, right]: [f64; 2]) {
+fn ends(
+    pen: &mut SvgBuilder,
+    canvas: &Canvas,
+    owners: &Owners,
+    worker: &WorkerView,
+    row: Area,
+    [left, right]: [f64; 2],
+) {
     let ([before, after], absent) = (owners.counts(worker.id), absence(canvas.frame, worker));
     item(pen, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |pen| {
-        touchable(pen, Touch::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |pen| {
+        touchable(pen, ClickAction::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |pen| {
             let has_state = absent.is_some() && row.height >= 38.0;
             let spot =
                 Area::around((left / 2.0, if has_state { -6.0 } else { 0.0 }), left, (row.height - 1.5).min(22.0));
             let (look, letters) = match absent {
-                Some(_) => (Look::fill(Ink::BadWash).edge(Ink::Bad, 1.0).dash("3 2"), Ink::Bad),
-                None => (Look::fill(ink(worker.id)), Ink::OnClass),
+                Some(_) => (Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0).dash("3 2"), Colour::Bad),
+                None => (Style::fill(colour(worker.id)), Colour::OnClass),
             };
             pen.rect(spot, spot.height / 2.0, look);
-            inside(pen, spot, Type::new(11.0, letters).bold(), &[&Font::bold(11.0).cut(&worker.name, left - 5.0)]);
+            inside(pen, spot, TextStyle::new(11.0, letters).bold(), &[&Font::bold(11.0).cut(&worker.name, left - 5.0)]);
             if let Some(state) = absent.filter(|_| has_state) {
-                pen.text(0.0, 17.0, Type::new(11.0, Ink::Bad), canvas.say(state));
+                pen.text(0.0, 17.0, TextStyle::new(11.0, Colour::Bad), canvas.translate(state));
             }
         });
-        let (kind, after) = (Type::new(row.height.min(14.0) - 1.0, Ink::Text).bold().end(), after.to_string());
+        let (kind, after) = (TextStyle::new(row.height.min(14.0) - 1.0, Colour::Text).bold().end(), after.to_string());
         pen.text(row.width, 4.5, kind, &after);
         if right > 40.0 {
             pen.text(row.width - 30.0, 4.5, small().end(), &format!("{before} →"));
@@ -90,7 +97,13 @@ fn ends(pen: &mut Pen, canvas: &Canvas, owners: &Owners, worker: &WorkerView, ro
 }
 
 /// A bow from each old owner to each new one, as thick as it is taken; and on it, the copy that is under way.
-fn flows(pen: &mut Pen, owners: &Owners, workers: &[&WorkerView], area: Area, y: &dyn Fn(NodeId) -> Option<f64>) {
+fn flows(
+    pen: &mut SvgBuilder,
+    owners: &Owners,
+    workers: &[&WorkerView],
+    area: Area,
+    y: &dyn Fn(NodeId) -> Option<f64>,
+) {
     let bow = |from, to| {
         let (start, end) = (y(from)?, y(to)?);
         let out = area.x + area.width * (0.55 + 0.8 * (end - start).abs() / area.height);
@@ -99,7 +112,7 @@ fn flows(pen: &mut Pen, owners: &Owners, workers: &[&WorkerView], area: Area, y:
     for (from, to) in workers.iter().flat_map(|from| workers.iter().map(move |to| (from.id, to.id))) {
         let share = if from == to { 0.0 } else { owners.share(|thing| (thing.from, thing.to) == (from, to)) };
         if let Some(bow) = bow(from, to).filter(|_| share > 0.0) {
-            pen.curve(bow, Look::line(MOVED, (0.6 + share * 30.0).min(4.0)).pale(0.6));
+            pen.curve(bow, Style::line(MOVED, (0.6 + share * 30.0).min(4.0)).pale(0.6));
             pen.head(bow[2], (area.x, bow[3].1), MOVED);
         }
     }
@@ -107,7 +120,7 @@ fn flows(pen: &mut Pen, owners: &Owners, workers: &[&WorkerView], area: Area, y:
         let rest = 1.0 - done;
         let weights = [rest * rest * rest, 3.0 * rest * rest * done, 3.0 * rest * done * done, done * done * done];
         let (x, y) = bow.iter().zip(weights).fold((0.0, 0.0), |(x, y), (at, by)| (x + at.0 * by, y + at.1 * by));
-        pen.curve(bow, Look::line(MOVED, 1.5));
-        pen.circle(x, y, (area.width / 12.0).clamp(4.0, 8.0), Look::fill(MOVED).edge(Ink::Panel, 2.0));
+        pen.curve(bow, Style::line(MOVED, 1.5));
+        pen.circle(x, y, (area.width / 12.0).clamp(4.0, 8.0), Style::fill(MOVED).edge(Colour::Panel, 2.0));
     }
 }

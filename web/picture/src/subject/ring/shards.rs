@@ -1,6 +1,6 @@
 //! The owners of shards: where the partitioner wants each replica, and whether it is there yet.
 
-use super::owners::{Method, Owners, State, THINGS, Thing, points, with_world};
+use super::owners::{Method, Owners, RingItem, State, THINGS, points, with_world};
 use crate::frame::Frame;
 use crate::text::Text;
 use switchyard::ids::NodeId;
@@ -20,7 +20,7 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         let thing = |(number, [from, to]): (u32, [NodeId; 2])| {
             let state = if sharding.has(to, number) { State::There } else { State::Missing };
             let state = if sharding.is_lost(number) { State::Lost } else { state };
-            Thing { number, place: layouts[1].place(number), from, to, state }
+            RingItem { number, place: layouts[1].place(number), from, to, state }
         };
         let other = if data.partitioner == Partitioner::Modulo { Partitioner::Rendezvous } else { Partitioner::Modulo };
         let others = members.clone().map(|members| Layout::new(other, [data.shards, 0], seed, members));

@@ -6,7 +6,7 @@ use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::{SECOND, Time};
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::trace::{Adjustment, EventKind, Incident};
 
 #[test]
@@ -26,7 +26,7 @@ fn every_scenario_can_be_read() {
             "nodes: [{{count: 1}}]\ndata: {{shards: 5000, size: 1, rate: 1}}\nscript: [{{at: 1s, crash: w1}}]\n{tasks}"
         ),
     ];
-    assert_is_sound(Subject::Ring, &others.each_ref().map(String::as_str));
+    assert_is_sound(PictureKind::Ring, &others.each_ref().map(String::as_str));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The ring: its arcs by owner, the arcs that changed hands, the keys, and a close-up of the points around the last key.
 
 use super::dots::Dots;
-use super::owners::{MOVED, Owners, Thing, ink};
+use super::owners::{MOVED, Owners, RingItem, colour};
 use super::words::figure;
 use crate::subject::Canvas;
 use crate::subject::balance::recent::Recent;
@@ -12,7 +12,7 @@ use std::f64::consts::TAU;
 use std::fmt::Write as _;
 use switchyard::balance::Key;
 use switchyard::ids::NodeId;
-use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type, number};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
 
 /// The ring is drawn in so many steps, about one for each pixel.
 const STEPS: usize = 1_080;
@@ -25,12 +25,12 @@ struct Wheel {
     radius: f64,
 }
 
-pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, recent: &Recent, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, area: Area) {
     let outer = area.width.min(area.height) / 2.0;
     let band = (outer / 14.0).clamp(7.0, 18.0);
     let wheel = Wheel { middle: area.middle(), radius: outer - 1.35 * band - 1.0 };
     let [before, after] = owners.points.each_ref().map(|points| steps(points));
-    wheel.arcs(pen, wheel.radius, band, &|step| Some(ink(*after.get(step)?)));
+    wheel.arcs(pen, wheel.radius, band, &|step| Some(colour(*after.get(step)?)));
     let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED);
     wheel.arcs(pen, wheel.radius + band, band * 0.7, &changed);
     let (mut dots, pitch) = (Dots::default(), band * if owners.things.len() > 120 { 0.55 } else { 0.8 });
@@ -41,12 +41,14 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, recent: &Recent, ar
     dots.draw(pen, pitch);
     for (place, node) in owners.points[1].iter().filter(|_| owners.points[1].len() <= NAMED) {
         let at = wheel.at(*place, wheel.radius);
-        pen.circle(at.0, at.1, band * 0.9, Look::fill(ink(*node)).edge(Ink::Panel, 2.0));
+        pen.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
     }
     let free = wheel.radius - band - pitch * lanes as f64;
     let last = recent.shown(canvas.frame).and_then(|pick| owners.thing_of(canvas.frame, pick.task));
     let hot = hot(canvas, owners);
-    for (thing, look) in [(hot, Look::fill(Ink::Bad).edge(Ink::Panel, 2.0)), (last, Look::line(Ink::Text, 2.0))] {
+    for (thing, look) in
+        [(hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)), (last, Style::line(Colour::Text, 2.0))]
+    {
         if let Some(at) = thing.map(|thing| wheel.at(thing.place, wheel.radius)) {
             pen.circle(at.0, at.1, band * 0.8, look);
         }
@@ -63,13 +65,13 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, recent: &Recent, ar
     }
     if let Some(hot) = hot.filter(|_| outer >= 110.0) {
         let text = canvas.fill(Text::RingHot, &[&Key::Numbered(hot.number).to_string()]);
-        pen.circle(area.x + 6.0, area.y + 8.0, 6.0, Look::fill(Ink::Bad));
-        pen.text(area.x + 16.0, area.y + 12.0, Type::new(12.0, Ink::Bad).bold(), &text);
+        pen.circle(area.x + 6.0, area.y + 8.0, 6.0, Style::fill(Colour::Bad));
+        pen.text(area.x + 16.0, area.y + 12.0, TextStyle::new(12.0, Colour::Bad).bold(), &text);
     }
 }
 
 /// The most popular key, where popularity is skewed.
-fn hot<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a Thing> {
+fn hot<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
     let is_skewed = canvas.frame.session().scenario().workload.iter().flat_map(|it| &it.keys).any(|it| it.skew > 0.0);
     owners.things.first().filter(|_| is_skewed && owners.noun == Text::RingKeys)
 }
@@ -86,12 +88,12 @@ impl Wheel {
     }
 
     /// Steps of one colour are one path. No arc is longer than a quarter, as SVG has none that closes.
-    fn arcs(self, pen: &mut Pen, radius: f64, thickness: f64, colour: &dyn Fn(usize) -> Option<Ink>) {
-        let (mut paths, mut start, written): (Vec<(Ink, String)>, _, _) = (Vec::new(), 0, number(radius));
-        for end in (1..=STEPS).filter(|end| end % (STEPS / 4) == 0 || colour(*end) != colour(end - 1)) {
-            if let Some(ink) = colour(start) {
-                let place = paths.iter().position(|path| path.0 == ink).unwrap_or_else(|| {
-                    paths.push((ink, String::new()));
+    fn arcs(self, pen: &mut SvgBuilder, radius: f64, thickness: f64, colour_at: &dyn Fn(usize) -> Option<Colour>) {
+        let (mut paths, mut start, written): (Vec<(Colour, String)>, _, _) = (Vec::new(), 0, number(radius));
+        for end in (1..=STEPS).filter(|end| end % (STEPS / 4) == 0 || colour_at(*end) != colour_at(end - 1)) {
+            if let Some(colour) = colour_at(start) {
+                let place = paths.iter().position(|path| path.0 == colour).unwrap_or_else(|| {
+                    paths.push((colour, String::new()));
                     paths.len() - 1
                 });
                 let ends = [start, end].map(|step| self.at(step as f64 / STEPS as f64, radius));
@@ -100,16 +102,16 @@ impl Wheel {
             }
             start = end;
         }
-        paths.iter().for_each(|(ink, path)| pen.path(path, Look::line(*ink, thickness)));
+        paths.iter().for_each(|(colour, path)| pen.path(path, Style::line(*colour, thickness)));
     }
 
     /// The number that matters, within a free radius.
-    fn middle(self, pen: &mut Pen, canvas: &Canvas, owners: &Owners, recent: &Recent, free: f64) {
-        let (ink, [value, what, note]) = figure(canvas.frame, canvas.lang, owners, recent);
+    fn middle(self, pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Recent, free: f64) {
+        let (colour, [value, what, note]) = figure(canvas.frame, canvas.lang, owners, recent);
         let (size, is_large) = ((free * 0.3).clamp(20.0, 56.0), free >= 120.0);
         let (x, y) = (self.middle.0, self.middle.1 - if is_large { free * 0.36 } else { 4.0 });
-        let kind = Type::new(if is_large { 15.0 } else { 11.0 }, Ink::Text).middle();
-        item(pen, "figure", (x, y), |pen| pen.text(0.0, 0.0, Type::new(size, ink).bold().middle(), &value));
+        let kind = TextStyle::new(if is_large { 15.0 } else { 11.0 }, Colour::Text).middle();
+        item(pen, "figure", (x, y), |pen| pen.text(0.0, 0.0, TextStyle::new(size, colour).bold().middle(), &value));
         let font = Font::plain(kind.size);
         let lines = font.wrap_evenly(&what, free * 1.85, 2);
         for (line, text) in (1..).zip(&lines) {
@@ -117,28 +119,32 @@ impl Wheel {
         }
         if free >= 75.0 {
             let below = y + size * 0.1 + (kind.size + 4.0) * (lines.len() + 1) as f64;
-            label(pen, (x, below), Type::new(kind.size.min(13.0), Ink::Soft).middle(), free * 1.85, &note);
+            label(pen, (x, below), TextStyle::new(kind.size.min(13.0), Colour::Soft).middle(), free * 1.85, &note);
         }
     }
 }
 
 /// The points before and after a thing, unrolled and evenly spaced.
-fn close_up(pen: &mut Pen, canvas: &Canvas, owners: &Owners, thing: &Thing, area: Area) {
+fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, thing: &RingItem, area: Area) {
     let points = &owners.points[1];
     let (next, count) = (points.partition_point(|point| point.0 < thing.place), if area.width < 240.0 { 3 } else { 4 });
     let (each, y) = (area.width / count as f64, area.y + 40.0);
     for place in (0..count).rev() {
         let node = points[(next + points.len() - 1 + place) % points.len()].1;
         let x = area.x + each * (place as f64 + 0.5);
-        pen.line([(x - each).max(area.x), y, x, y], Look::line(ink(node), 8.0).pale(0.5));
+        pen.line([(x - each).max(area.x), y, x, y], Style::line(colour(node), 8.0).pale(0.5));
         let spot = Area::around((x, y), each.min(64.0) * 0.8, 22.0);
-        pen.rect(spot, 11.0, Look::fill(ink(node)).edge(if place == 1 { Ink::Text } else { Ink::Panel }, 2.0));
+        pen.rect(
+            spot,
+            11.0,
+            Style::fill(colour(node)).edge(if place == 1 { Colour::Text } else { Colour::Panel }, 2.0),
+        );
         let name = Font::bold(11.0).cut(&canvas.frame.node_name(node), spot.width - 4.0);
-        inside(pen, spot, Type::new(11.0, Ink::OnClass).bold(), &[&name]);
+        inside(pen, spot, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
     }
     let x = area.x + each;
-    pen.circle(x, y - 19.0, 5.0, Look::line(Ink::Text, 2.0));
-    arrow(pen, (x + 7.0, y - 19.0), (x + each / 2.0, y - 14.0), Ink::Text);
-    pen.text(x - 9.0, y - 15.0, Type::new(12.0, Ink::Text).bold().end(), &owners.name_of(canvas.lang, thing));
-    label(pen, (area.middle().0, y + 28.0), small().middle(), area.width + 30.0, canvas.say(Text::RingClockwise));
+    pen.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));
+    arrow(pen, (x + 7.0, y - 19.0), (x + each / 2.0, y - 14.0), Colour::Text);
+    pen.text(x - 9.0, y - 15.0, TextStyle::new(12.0, Colour::Text).bold().end(), &owners.name_of(canvas.lang, thing));
+    label(pen, (area.middle().0, y + 28.0), small().middle(), area.width + 30.0, canvas.translate(Text::RingClockwise));
 }

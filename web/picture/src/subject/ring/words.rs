@@ -1,6 +1,6 @@
 //! The caption, the description and the number in the middle: what the last change moved, or else who owns what.
 
-use super::owners::{MOVED, Owners, Thing};
+use super::owners::{MOVED, Owners, RingItem};
 use crate::frame::Frame;
 use crate::numbers::percent;
 use crate::subject::balance;
@@ -8,46 +8,46 @@ use crate::subject::balance::recent::Recent;
 use crate::subject::balance::words::{brief, latency, left_over};
 use crate::text::{Lang, Text};
 use crate::wording::filled;
-use crate::wording::story::Story;
+use crate::wording::story::StageCaption;
 use switchyard::ids::NodeId;
 use switchyard::view::{DataFigures, Health};
-use switchyard_diagram::svg::Ink;
+use switchyard_diagram::svg::Colour;
 
 /// The number that the picture is about: its colour, then itself, what it counts, and a note.
-pub fn figure(frame: &Frame, lang: Lang, owners: &Owners, recent: &Recent) -> (Ink, [String; 3]) {
-    let (noun, share) = (lang.say(owners.noun), |share| lang.fill(Text::BalancePercent, &[&percent(share)]));
+pub fn figure(frame: &Frame, lang: Lang, owners: &Owners, recent: &Recent) -> (Colour, [String; 3]) {
+    let (noun, share) = (lang.translate(owners.noun), |share| lang.fill(Text::BalancePercent, &[&percent(share)]));
     let method = match owners.has_ring() {
         true => filled(lang, Text::RingPoints, &[&owners.points[1].len()]),
         false => owners.method.name(lang).to_owned(),
     };
     if owners.has_changed() {
         let even = lang.fill(Text::RingEven, &[&percent(owners.least())]);
-        (MOVED, [share(owners.share(Thing::has_moved)), lang.fill(Text::RingChange, &[noun]), even])
+        (MOVED, [share(owners.share(RingItem::has_moved)), lang.fill(Text::RingChange, &[noun]), even])
     } else if owners.is_bounded() && !recent.picks.is_empty() {
         let part = overflowed(frame, recent) as f64 / recent.picks.len() as f64;
-        (MOVED, [share(part), lang.say(Text::RingOverflow).to_owned(), method])
+        (MOVED, [share(part), lang.translate(Text::RingOverflow).to_owned(), method])
     } else {
         (
-            Ink::Text,
+            Colour::Text,
             [owners.total.to_string(), filled(lang, Text::RingOnNodes, &[&noun, &owners.members[1].len()]), method],
         )
     }
 }
 
-pub fn caption(frame: &Frame, lang: Lang) -> Story {
+pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.caption)(frame, lang) };
     let story = if frame.view.over { result(frame, lang, &owners) } else { news(frame, lang, &owners) };
-    Story { said: brief(&story.said), ..story }
+    StageCaption { said: brief(&story.said), ..story }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.describe)(frame, lang) };
-    let Story { said, more } = news(frame, lang, &owners);
+    let StageCaption { said, more } = news(frame, lang, &owners);
     let owns = |node: &NodeId| {
         let [before, after] = owners.counts(*node);
-        filled(lang, Text::RingOwns, &[&frame.node_name(*node), &after, &lang.say(owners.noun), &before])
+        filled(lang, Text::RingOwns, &[&frame.node_name(*node), &after, &lang.translate(owners.noun), &before])
     };
-    let method = owners.method.name(lang).to_owned() + lang.say(Text::FullStop);
+    let method = owners.method.name(lang).to_owned() + lang.translate(Text::FullStop);
     [method, said, more].into_iter().chain(owners.members[1].iter().take(24).map(owns)).collect()
 }
 
@@ -60,19 +60,19 @@ fn data(frame: &Frame) -> Option<DataFigures> {
     frame.view.metrics.elastic.as_ref()?.data
 }
 
-fn news(frame: &Frame, lang: Lang, owners: &Owners) -> Story {
+fn news(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
     let down = owners.members[1].iter().filter_map(|node| frame.worker(*node)).find(|it| it.health == Health::Crashed);
     let copying = data(frame).filter(|data| data.pending > 0).map(|data| fill(Text::RingCopying, &[&data.pending]));
     if let Some((down, data)) = down.zip(data(frame)) {
         let said = fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
-        return Story { said, more: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
+        return StageCaption { said, more: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
     }
     if owners.has_changed() {
         let changed = owners.changed().concat();
         let needless = owners.share(|it| it.has_moved() && !changed.contains(&it.from) && !changed.contains(&it.to));
         let more = copying.unwrap_or_else(|| fill(Text::RingNeedless, &[&percent(owners.least()), &percent(needless)]));
-        return Story { said: change(frame, lang, owners), more };
+        return StageCaption { said: change(frame, lang, owners), more };
     }
     let recent = Recent::of(frame);
     let last = recent.shown(frame).and_then(|pick| Some((pick, owners.thing_of(frame, pick.task)?)));
@@ -83,13 +83,13 @@ fn news(frame: &Frame, lang: Lang, owners: &Owners) -> Story {
         Some((pick, _, key, owner)) if owners.is_bounded() => {
             fill(Text::RingOverflowed, &[&key, &owner, &frame.node_name(pick.node)])
         }
-        _ => fill(Text::RingOwners, &[&owners.total, &lang.say(owners.noun), &owners.members[1].len()]),
+        _ => fill(Text::RingOwners, &[&owners.total, &lang.translate(owners.noun), &owners.members[1].len()]),
     };
     let more = match owners.is_bounded() && !recent.picks.is_empty() {
         true => fill(Text::RingBounded, &[&overflowed(frame, &recent), &recent.picks.len()]),
         false => copying.unwrap_or_else(|| spread(frame, lang, owners)),
     };
-    Story { said, more }
+    StageCaption { said, more }
 }
 
 fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
@@ -102,9 +102,9 @@ fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         names.extend((nodes.len() > 2).then(|| filled(lang, Text::PictureMore, &[&(nodes.len() - 2)])));
         lang.fill(text, &[&lang.list(&names)])
     });
-    let who = told.collect::<Vec<_>>().join(lang.say(Text::ListComma));
-    let [own, other] = [owners.share(Thing::has_moved), owners.other_share()].map(percent);
-    lang.fill(Text::RingMoved, &[&who, &own, lang.say(owners.noun), owners.other.0.name(lang), &other])
+    let who = told.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
+    let [own, other] = [owners.share(RingItem::has_moved), owners.other_share()].map(percent);
+    lang.fill(Text::RingMoved, &[&who, &own, lang.translate(owners.noun), owners.other.0.name(lang), &other])
 }
 
 /// Who owns the most and who the fewest, of a sample if that is what is drawn.
@@ -114,11 +114,11 @@ fn spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     }
     let counts = || owners.members[1].iter().map(|node| (owners.counts(*node)[1], *node));
     let ((most, first), (fewest, last)) = counts().max().zip(counts().min()).unwrap_or_default();
-    let noun = lang.say(owners.noun);
+    let noun = lang.translate(owners.noun);
     filled(lang, Text::RingSpread, &[&frame.node_name(first), &noun, &most, &frame.node_name(last), &fewest])
 }
 
-fn result(frame: &Frame, lang: Lang, owners: &Owners) -> Story {
+fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let (tally, data) = (&frame.view.tally, data(frame));
     let said = match data {
         Some(data) => filled(lang, Text::RingEndData, &[&percent(data.moved_share), &data.lost, &data.failed_reads]),
@@ -126,5 +126,5 @@ fn result(frame: &Frame, lang: Lang, owners: &Owners) -> Story {
     };
     let copying = data.filter(|data| data.pending > 0).map(|data| filled(lang, Text::RingCopying, &[&data.pending]));
     let last = || if owners.has_changed() { change(frame, lang, owners) } else { latency(frame, lang) };
-    Story { said, more: left_over(frame, lang).or(copying).unwrap_or_else(last) }
+    StageCaption { said, more: left_over(frame, lang).or(copying).unwrap_or_else(last) }
 }

@@ -4,11 +4,11 @@ use super::*;
 use crate::player::Player;
 use switchyard::builtin;
 use switchyard::scenario::Scenario;
-use switchyard::subject::Subject;
+use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
 /// What is told at a moment of a run with this script. Messages take 10 ms, and no timer runs out before 10 s.
-fn told_at(script: &str, millis: u64) -> Story {
+fn told_at(script: &str, millis: u64) -> StageCaption {
     let text = format!(
         "version: 1
 until: 20s
@@ -64,7 +64,7 @@ fn a_violated_safety_property_is_said_from_then_on() {
     let mut player = player("lying-disk");
     for (at, is_first) in [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)] {
         player.seek(at);
-        let Story { said, more } = told(&player.frame(), Lang::En);
+        let StageCaption { said, more } = told(&player.frame(), Lang::En);
         assert!(if is_first { &said } else { &more }.starts_with("Safety violated: leader completeness"), "{said}");
     }
 }
@@ -140,14 +140,14 @@ fn no_caption_of_a_cluster_contradicts_the_state_and_each_ending_is_its_own() {
     let (mut faults, mut endings) = (Vec::new(), Vec::new());
     for (key, _) in builtin::TITLES {
         let scenario = builtin::scenario(key).unwrap();
-        if Subject::of(&scenario) != Subject::Cluster {
+        if PictureKind::of(&scenario) != PictureKind::Cluster {
             continue;
         }
         let mut player = player(key);
         for at in moments(&scenario).into_iter().chain([Time::NEVER]) {
             player.seek(at);
             let frame = player.frame();
-            let Story { said, more } = told(&frame, Lang::En);
+            let StageCaption { said, more } = told(&frame, Lang::En);
             let wrong = contradictions(&frame, &format!("{said} {more}"));
             faults.extend(wrong.into_iter().map(|words| format!("{key} at {at}: {words:?} in {said:?} {more:?}")));
         }

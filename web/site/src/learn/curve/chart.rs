@@ -1,6 +1,6 @@
 //! The picture of a curve: two axes, of which the upright one has zero, a legend, dots and lines.
 
-use switchyard_diagram::svg::{Area, Dress, Ink, Look, Pen, Type};
+use switchyard_diagram::svg::{Area, Colour, ColourScheme, Style, SvgBuilder, TextStyle};
 use switchyard_picture::numbers::short;
 use switchyard_picture::still::width_of;
 use switchyard_picture::text::Lang;
@@ -30,7 +30,7 @@ pub struct Axis<'a> {
 }
 
 impl Axis<'_> {
-    fn say(&self, value: f64) -> String {
+    fn format(&self, value: f64) -> String {
         if self.is_share { short(value * 100.0, 3) + "%" } else { short(value, 4) }
     }
 }
@@ -51,12 +51,13 @@ fn share(ticks: &[f64], value: f64) -> f64 {
 impl Chart<'_> {
     /// As SVG.
     pub fn draw(&self, width: u32, lang: Lang) -> String {
-        let (width, mut pen, small) = (f64::from(width), Pen::new(Dress::Light), Type::new(SIZE, Ink::Soft));
+        let (width, mut pen, small) =
+            (f64::from(width), SvgBuilder::new(ColourScheme::Light), TextStyle::new(SIZE, Colour::Soft));
         let points = || self.series.iter().flat_map(|series| &series.points);
         let (xs, ys) = (ticks(points().map(|point| point.0)), ticks(points().map(|point| point.1).chain([0.0])));
         let top = self.legend(&mut pen, width) + 34.0;
-        pen.text(8.0, top - 14.0, Type::new(SIZE, Ink::Text).bold(), self.y.label);
-        let left = ys.iter().map(|y| width_of(&self.y.say(*y), SIZE)).fold(0.0, f64::max) + 16.0;
+        pen.text(8.0, top - 14.0, TextStyle::new(SIZE, Colour::Text).bold(), self.y.label);
+        let left = ys.iter().map(|y| width_of(&self.y.format(*y), SIZE)).fold(0.0, f64::max) + 16.0;
         let area = Area::new(left, top, width - left - 22.0, (width * 0.32).max(210.0));
         let place =
             |(x, y): (f64, f64)| (area.x + area.width * share(&xs, x), area.bottom() - area.height * share(&ys, y));
@@ -64,16 +65,21 @@ impl Chart<'_> {
             let (_, y) = place((0.0, *value));
             pen.line(
                 [area.x, y, area.right(), y],
-                Look::line(if *value == 0.0 { Ink::Strong } else { Ink::Line }, 1.0),
+                Style::line(if *value == 0.0 { Colour::Strong } else { Colour::Line }, 1.0),
             );
-            pen.text(area.x - 8.0, y + 4.0, small.end(), &self.y.say(*value));
+            pen.text(area.x - 8.0, y + 4.0, small.end(), &self.y.format(*value));
         }
         for value in &xs {
             let (x, _) = place((*value, 0.0));
-            pen.line([x, area.bottom(), x, area.bottom() + 4.0], Look::line(Ink::Strong, 1.0));
-            pen.text(x, area.bottom() + 19.0, small.middle(), &self.x.say(*value));
+            pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
+            pen.text(x, area.bottom() + 19.0, small.middle(), &self.x.format(*value));
         }
-        pen.text(area.middle().0, area.bottom() + 40.0, Type::new(SIZE, Ink::Text).bold().middle(), self.x.label);
+        pen.text(
+            area.middle().0,
+            area.bottom() + 40.0,
+            TextStyle::new(SIZE, Colour::Text).bold().middle(),
+            self.x.label,
+        );
         // Dots lie above lines.
         for (number, series) in self.series.iter().enumerate().rev() {
             let points: Vec<_> = series.points.iter().copied().map(place).collect();
@@ -81,20 +87,20 @@ impl Chart<'_> {
             points.iter().filter(|_| series.is_measured).for_each(|at| dot(&mut pen, number, *at));
         }
         let title = format!("{} · {}", self.y.label, self.x.label);
-        pen.finish([width, (area.bottom() + 50.0).ceil()], Ink::Panel, lang.tag(), &title, &self.described())
+        pen.finish([width, (area.bottom() + 50.0).ceil()], Colour::Panel, lang.tag(), &title, &self.described())
     }
 
-    fn line(&self, number: usize) -> Look {
+    fn line(&self, number: usize) -> Style {
         let measured = self.series.iter().filter(|series| series.is_measured).count();
-        let ink = Ink::class(number as u16);
+        let colour = Colour::class(number as u16);
         match number.checked_sub(measured) {
-            Some(formula) => Look::line(ink, 2.0).dash(DASHES[formula % DASHES.len()]),
-            None => Look::line(ink, 1.5).pale(0.45),
+            Some(formula) => Style::line(colour, 2.0).dash(DASHES[formula % DASHES.len()]),
+            None => Style::line(colour, 1.5).pale(0.45),
         }
     }
 
     /// Returns where it ends.
-    fn legend(&self, pen: &mut Pen, width: f64) -> f64 {
+    fn legend(&self, pen: &mut SvgBuilder, width: f64) -> f64 {
         let (mut x, mut y) = (width, 0.0);
         for (number, series) in self.series.iter().enumerate().filter(|(_, series)| !series.name.is_empty()) {
             let room = width_of(series.name, SIZE) + 48.0;
@@ -105,7 +111,7 @@ impl Chart<'_> {
             if series.is_measured {
                 dot(pen, number, (x + 11.0, y - 4.0));
             }
-            pen.text(x + 28.0, y, Type::new(SIZE, Ink::Text), series.name);
+            pen.text(x + 28.0, y, TextStyle::new(SIZE, Colour::Text), series.name);
             x += room;
         }
         y + 4.0
@@ -115,8 +121,11 @@ impl Chart<'_> {
     fn described(&self) -> String {
         let told = |series: &Series| {
             let step = if series.is_measured { 1 } else { (series.points.len() / 4).max(1) };
-            let points =
-                series.points.iter().step_by(step).map(|(x, y)| format!("{}: {}", self.x.say(*x), self.y.say(*y)));
+            let points = series
+                .points
+                .iter()
+                .step_by(step)
+                .map(|(x, y)| format!("{}: {}", self.x.format(*x), self.y.format(*y)));
             format!("{} {}.", series.name, points.collect::<Vec<_>>().join(", "))
         };
         self.series.iter().map(told).collect::<Vec<_>>().join(" ")
@@ -124,11 +133,11 @@ impl Chart<'_> {
 }
 
 /// Discs, squares and rings in turn, so that series differ without colour too.
-fn dot(pen: &mut Pen, number: usize, (x, y): (f64, f64)) {
-    let ink = Ink::class(number as u16);
+fn dot(pen: &mut SvgBuilder, number: usize, (x, y): (f64, f64)) {
+    let colour = Colour::class(number as u16);
     match number % 3 {
-        0 => pen.circle(x, y, 4.5, Look::fill(ink)),
-        1 => pen.rect(Area::around((x, y), 8.0, 8.0), 1.0, Look::fill(ink)),
-        _ => pen.circle(x, y, 4.0, Look::fill(Ink::Panel).edge(ink, 2.0)),
+        0 => pen.circle(x, y, 4.5, Style::fill(colour)),
+        1 => pen.rect(Area::around((x, y), 8.0, 8.0), 1.0, Style::fill(colour)),
+        _ => pen.circle(x, y, 4.0, Style::fill(Colour::Panel).edge(colour, 2.0)),
     }
 }

@@ -12,7 +12,7 @@ use crate::learn::sources;
 use anyhow::{Context as _, Error, Result, ensure};
 use std::collections::BTreeMap;
 use std::fs;
-use switchyard::lab::Subject;
+use switchyard::lab::LabInput;
 use switchyard_diagram::{Drawing, Judged, Options, Recording, Text, View, text};
 use switchyard_explore::Limits;
 use switchyard_history::{Consistency, Outcome};
@@ -62,7 +62,7 @@ impl Case {
     }
 
     fn of_laboratory(text: &str, source: Source<'_>) -> Result<Self> {
-        let mut subject = Subject::open(text).map_err(Error::msg)?;
+        let mut subject = LabInput::open(text).map_err(Error::msg)?;
         let (mut holds, mut headline) = (None, None);
         if source.explore {
             let found = subject.explore(&Limits::default(), &mut |_| true).map_err(Error::msg)?;
@@ -71,7 +71,7 @@ impl Case {
             holds = safety.holds;
             headline = Some(match &safety.text {
                 Some(counterexample) => {
-                    subject = Subject::open(counterexample).map_err(Error::msg)?;
+                    subject = LabInput::open(counterexample).map_err(Error::msg)?;
                     text!("Unsafe: the shortest counterexample has {steps} steps.", "不安全：最短的反例有 {steps} 步。")
                 }
                 None => text!(

@@ -8,7 +8,7 @@ use super::case::Facts;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::Deserialize;
 use switchyard::scenario::from_text;
-use switchyard_diagram::{Mark, Message, Recording, Scale, Text, Tone, text};
+use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Text, text};
 
 /// The real time from one event to the next.
 const GAP_MS: i64 = 10;
@@ -79,7 +79,7 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     let events = stamped(&written, &messages)?;
     let compared = [place(&written.compare.0)?, place(&written.compare.1)?];
     let mark = |(place, event): (usize, &Event<'_>)| {
-        let tone = if compared.contains(&place) { Tone::Good } else { Tone::Plain };
+        let tone = if compared.contains(&place) { Severity::Good } else { Severity::Plain };
         Mark { lane: event.lane, at: place as i64 + 1, text: Text::same(event.label(written.clock)), tone }
     };
     let message = |&(sent, received): &(usize, Option<usize>)| {

@@ -9,9 +9,9 @@ use anyhow::{Context as _, Error, Result, anyhow};
 use serde::Deserialize;
 use serde_json::json;
 use std::collections::BTreeSet;
-use switchyard::lab::Subject;
+use switchyard::lab::LabInput;
 use switchyard::scenario::from_text;
-use switchyard_diagram::{Mark, Recording, Text, Tone, text};
+use switchyard_diagram::{Mark, Recording, Severity, Text, text};
 use switchyard_explore::two_phase_commit::{State, Step, TwoPhaseCommit};
 use switchyard_explore::{Describe, Model};
 
@@ -74,12 +74,12 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
         now = next;
     }
     let experiment = json!({"version": 1, "model": {"two_phase_commit": {"managers": participants, "steps": taken}}});
-    let recording = Subject::open(&experiment.to_string()).and_then(|subject| subject.recording());
+    let recording = LabInput::open(&experiment.to_string()).and_then(|subject| subject.recording());
     let mut recording = recording.map_err(Error::msg)?.context("a model has a recording")?;
     let names = model.lanes();
     let (crashed, alive): (Vec<_>, Vec<_>) = (0..names.len()).partition(|lane| crash.contains(&names[*lane]));
     let at = taken.len() as i64 + 1;
-    let mark = |lane| Mark { lane, at, text: text!("crashes", "崩溃"), tone: Tone::Fault };
+    let mark = |lane| Mark { lane, at, text: text!("crashes", "崩溃"), tone: Severity::Fault };
     recording.marks.extend(crashed.into_iter().map(mark));
 
     let mut alike = reachable(&model);

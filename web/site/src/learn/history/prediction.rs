@@ -77,11 +77,11 @@ impl Prediction {
             "<section class=\"question judged\" data-place=\"{place}\"><p class=\"kind\">{}</p>{before}\
              <fieldset><legend>{}</legend>{}</fieldset><details data-right=\"{right}\"><summary>{}</summary>\
              <p class=\"answer\">{} <strong>{}</strong></p><p>{}</p>{}{after}</details></section>",
-            Word::Predict.say(lang),
+            Word::Predict.translate(lang),
             escaped(&self.ask),
             radios(place, self.choices.iter().map(|choice| &*choice.say)),
             in_lang(lang, "Ask the checker", "看检查器的结论"),
-            Word::Answer.say(lang),
+            Word::Answer.translate(lang),
             escaped(&self.choices[*right].say),
             escaped(&self.because),
             case.verdict(lang),

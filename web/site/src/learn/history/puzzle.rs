@@ -111,12 +111,12 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
         "<section class=\"exercise puzzle\" id=\"exercise\" data-exercise=\"{key}\"><p class=\"kind\">{}</p><p>{}</p>\
          <div class=\"board\"><div>{}<div class=\"goals\" role=\"status\">{goals}</div></div><div class=\"still\">{pictures}</div></div>\
          <details><summary>{}</summary><p>{}</p></details><p class=\"code\" role=\"status\" hidden>{} <code></code></p></section>",
-        Word::Exercise.say(lang),
+        Word::Exercise.translate(lang),
         said(&written.task),
         written.choices.iter().enumerate().map(knob).collect::<String>(),
         in_lang(lang, "A hint", "提示"),
         said(&written.hint),
-        Word::Code.say(lang),
+        Word::Code.translate(lang),
     );
     // A blank line would end the HTML in Markdown.
     Ok(html.replace('\n', " "))

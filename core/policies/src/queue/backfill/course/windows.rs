@@ -5,7 +5,7 @@
 //! Taking only shortens windows and leaves the bounds alone. Giving forgets the bounds of its own blocks for
 //! the needs that it makes fit, and the next search there measures the windows anew.
 
-use super::{Amounts, Course, Place, Range, Step, fits};
+use super::{Amounts, AvailabilityProfile, Place, Range, Step, fits};
 use switchyard_base::clock::{Duration, Time};
 
 /// Bounds are kept for so many needs. For others a search passes over the blocks in which the need fits nowhere.
@@ -60,14 +60,14 @@ impl Bounds {
 
 /// What a task looks for.
 struct Search<'a> {
-    course: &'a Course,
+    course: &'a AvailabilityProfile,
     need: &'a Amounts,
     length: Duration,
     /// From here on the task has room.
     own: Time,
 }
 
-impl Course {
+impl AvailabilityProfile {
     /// The earliest start for a task that needs so much for so long; none after `latest`. From `own` on it has room.
     pub fn earliest(&mut self, need: &Amounts, length: Duration, latest: Time, own: Time) -> Option<Time> {
         let latest = latest.min(Time(own.0.checked_sub(1)?));
@@ -179,7 +179,7 @@ mod tests {
         const END: u64 = 1_500;
         let mut rng = Rng::stream(seed, "course");
         let whole = amounts.map(|amount| amount as i64);
-        let mut course = Course::new(NodeId(0), 1_000, Time(0), [whole[0], whole[1], 0]);
+        let mut course = AvailabilityProfile::new(NodeId(0), 1_000, Time(0), [whole[0], whole[1], 0]);
         let mut free = vec![[whole[0], whole[1], 0]; 2 * END as usize];
         let mut taken: Vec<(u64, u64, Amounts)> = Vec::new();
         let mut most_blocks = 0;

@@ -13,7 +13,7 @@ use switchyard_base::order::{Gather as _, sort_by_key, unsigned};
 use switchyard_trace::trace::StopReason;
 
 /// Containers that find the same nodes: those of a service, or one of a daemon.
-pub(super) type Kin = (ServiceId, u16);
+pub(super) type PlacementGroup = (ServiceId, u16);
 
 /// One change, and for a placement which attempt of the round it was.
 pub(super) struct Step {
@@ -26,9 +26,9 @@ pub(super) struct Step {
 pub(super) struct Plan {
     pub steps: Vec<Step>,
     pub blocked: Option<Vec<ProtectedView>>,
-    pub unplaced: Option<Vec<(ContainerId, Kin)>>,
+    pub unplaced: Option<Vec<(ContainerId, PlacementGroup)>>,
     /// Why containers find no node: which attempt it was, and what it compared.
-    pub ruled_out: BTreeMap<Kin, (u32, Compared)>,
+    pub ruled_out: BTreeMap<PlacementGroup, (u32, Compared)>,
     /// The round of placements.
     pub round: Option<Arc<Round>>,
 }

@@ -216,7 +216,7 @@ impl World {
             cause = self.emit(sink, Site::Worker(node), None, EventKind::ContainerHealthy { container, node });
         }
         self.arm_container(node, container);
-        self.tell_state(node, container, status, cause, sink);
+        self.report_state(node, container, status, cause, sink);
         true
     }
 
@@ -257,7 +257,7 @@ impl World {
             }
             let cause = self.emit(sink, site, cause, EventKind::ContainerUnready { container, node });
             self.arm_container(node, container);
-            self.tell_state(node, container, status, cause, sink);
+            self.report_state(node, container, status, cause, sink);
             return true;
         }
         let cause = self.emit(sink, site, cause, EventKind::ContainerUnhealthy { container, node });
@@ -265,7 +265,7 @@ impl World {
             self.ended(node, container, Exit::Unhealthy, sink);
         } else {
             self.enter(node, container, Phase::Ending(Exit::Unhealthy), now + stop);
-            self.tell_state(node, container, ContainerStatus::Unhealthy, cause, sink);
+            self.report_state(node, container, ContainerStatus::Unhealthy, cause, sink);
         }
         true
     }

@@ -56,7 +56,7 @@ impl World {
         let kind = EventKind::ContainerStarted { container, node, restarts };
         let cause = self.emit(sink, Site::Worker(node), cause, kind);
         self.arm_container(node, container);
-        self.tell_state(node, container, status, cause, sink);
+        self.report_state(node, container, status, cause, sink);
     }
 
     /// Sets the timer of a running container to whatever happens to it next.
@@ -97,7 +97,7 @@ impl World {
             self.hosted(node, container).into_iter().for_each(|hosted| hosted.run.is_starting = false);
             let cause = self.emit(sink, Site::Worker(node), None, EventKind::ContainerHealthy { container, node });
             self.arm_container(node, container);
-            return self.tell_state(node, container, ContainerStatus::Ready, cause, sink);
+            return self.report_state(node, container, ContainerStatus::Ready, cause, sink);
         } else if run.next_check() <= now && self.check(node, container, sink) {
             return;
         }
@@ -135,6 +135,6 @@ impl World {
         let kind = EventKind::ContainerBackedOff { container, node, failures, delay };
         let cause = self.emit(sink, Site::Worker(node), cause, kind);
         self.enter(node, container, Phase::BackingOff, now + delay);
-        self.tell_state(node, container, ContainerStatus::BackingOff, cause, sink);
+        self.report_state(node, container, ContainerStatus::BackingOff, cause, sink);
     }
 }

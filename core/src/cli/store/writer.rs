@@ -1,0 +1,104 @@
+//! Stores a run while it runs: events become rows on the run's thread, and another thread writes them.
+
+use super::insert;
+use crate::cli::wall::Stopwatch;
+use anyhow::{Context as _, Result, anyhow, ensure};
+use std::path::{Path, PathBuf};
+use std::sync::mpsc::{self, Receiver, SyncSender};
+use std::thread::{self, JoinHandle};
+use std::time::Duration;
+use switchyard::export::database::{Batch, End, Origin, Reached, Recorder};
+use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard::world::World;
+
+/// A batch leaves when it is so large (3,000 tasks), or so old. The writer starts with the first and ends after the last.
+const BYTES: usize = 1 << 20;
+const AGE: Duration = Duration::from_millis(500);
+/// Batches that may wait for the writer. Beyond that the run waits.
+const BACKLOG: usize = 4;
+
+pub struct StoreWriter {
+    file: PathBuf,
+    run: i64,
+    recorder: Recorder,
+    since_metrics: Stopwatch,
+    /// `None` once the writer has ended.
+    writer: Option<Writer>,
+}
+
+struct Writer {
+    batches: SyncSender<(Batch, Reached)>,
+    /// Those that are written come back empty: new memory costs a page fault for every twelve tasks.
+    emptied: Receiver<Batch>,
+    thread: JoinHandle<Result<()>>,
+}
+
+impl StoreWriter {
+    /// Adds a run to the database, as unfinished.
+    pub fn begin(file: &Path, origin: &Origin) -> Result<Self> {
+        let mut db = super::create(file)?;
+        let run = insert::run(&mut db, origin).with_context(|| file.display().to_string())?;
+        let (batches, waiting) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG);
+        let (back, emptied) = mpsc::channel();
+        let write = move || {
+            let mut before = Reached::start();
+            for (mut batch, reached) in waiting {
+                ensure!(insert::batch(&mut db, run, &batch, [&before, &reached])?, "run {run} was deleted meanwhile");
+                before = reached;
+                batch.clear();
+                // After the end of the run it is not needed.
+                let _ = back.send(batch);
+            }
+            Ok(())
+        };
+        Ok(Self {
+            file: file.to_owned(),
+            run,
+            recorder: Recorder::new(origin),
+            since_metrics: Stopwatch::start(),
+            writer: Some(Writer { batches, emptied, thread: thread::Builder::new().spawn(write)? }),
+        })
+    }
+
+    /// To be called between steps, at least once in a thousand.
+    pub fn pause(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
+        self.recorder.gather(world);
+        let is_old = self.since_metrics.elapsed() >= AGE;
+        if is_old {
+            self.recorder.add_metrics(world);
+            self.since_metrics = Stopwatch::start();
+        }
+        if is_old || self.recorder.batch.bytes() >= BYTES {
+            self.send(Reached::of(world, fingerprint))?;
+        }
+        Ok(())
+    }
+
+    /// Writes the end of the run and waits for the writer; the run's number.
+    pub fn finish(mut self, world: &World, fingerprint: Fingerprint, end: &End) -> Result<i64> {
+        let reached = self.recorder.finish(world, fingerprint, end);
+        self.send(reached)?;
+        self.join()?;
+        Ok(self.run)
+    }
+
+    fn send(&mut self, reached: Reached) -> Result<()> {
+        let Some(writer) = &self.writer else { return Ok(()) };
+        let batch = std::mem::replace(&mut self.recorder.batch, writer.emptied.try_recv().unwrap_or_default());
+        // The writer ends early only with an error.
+        if writer.batches.send((batch, reached)).is_ok() { Ok(()) } else { self.join() }
+    }
+
+    fn join(&mut self) -> Result<()> {
+        let Some(Writer { batches, thread, .. }) = self.writer.take() else { return Ok(()) };
+        drop(batches);
+        let written = thread.join().map_err(|_| anyhow!("the thread that writes the database failed"))?;
+        written.with_context(|| format!("{} cannot be written", self.file.display()))
+    }
+}
+
+impl Sink for StoreWriter {
+    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+        self.recorder.emit(event, candidates);
+    }
+}

@@ -1,0 +1,232 @@
+//! The leader's accounting of waiting and assigned batch tasks, and the recalls that follow from it.
+//!
+//! Recalls follow from the state, not from an event: a new leader finds cancelled tasks and broken gangs by itself.
+
+use super::Batch;
+use crate::view::{QueueView, SHOWN};
+use crate::world::World;
+use std::collections::VecDeque;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, TaskId};
+use switchyard_policies::batch::hierarchy::Amounts;
+use switchyard_trace::trace::{AnySink, EventKind, JobEvent, RejectReason, Site};
+
+/// A recall may overtake its order. It is repeated after so long, and sent so often at most.
+const RECALL_AGAIN: Duration = Duration::SECOND;
+const RECALLS: u8 = 3;
+
+#[derive(Clone, Default)]
+pub(super) struct BatchLedger {
+    /// By job; empty until a task is known.
+    pub jobs: Vec<JobLedger>,
+    /// Copies that wait.
+    pub copies: Vec<TaskId>,
+    pub claim: Option<Claim>,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct JobLedger {
+    /// With their places in the stage.
+    pub waiting: VecDeque<(TaskId, usize)>,
+    pub given: Vec<Assignment>,
+    /// What those take together.
+    pub used: Amounts,
+    /// A node for each member that room is held for.
+    pub holds: Vec<NodeId>,
+    /// Since when it passes up nodes without its input.
+    pub passing: Option<Time>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Assignment {
+    pub task: TaskId,
+    pub node: NodeId,
+    pub need: Resources,
+    pub stage: usize,
+    pub is_copy: bool,
+    pub since: Time,
+    /// When it is expected to end.
+    pub end: Time,
+    pub recall: Option<Recall>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Recall {
+    cause: Option<Seq>,
+    sent: u8,
+    due: Time,
+}
+
+/// Room that is being made for a job. Other jobs get none of its nodes meanwhile.
+#[derive(Clone)]
+pub(super) struct Claim {
+    pub job: usize,
+    pub nodes: Vec<NodeId>,
+    /// Those that have not come back yet.
+    pub victims: Vec<TaskId>,
+}
+
+impl Assignment {
+    pub fn stop(&mut self, cause: Option<Seq>) {
+        self.recall.get_or_insert(Recall { cause, sent: 0, due: Time::ZERO });
+    }
+}
+
+impl JobLedger {
+    /// The originals of one stage that have a node.
+    pub fn placed(&self, stage: usize) -> impl Iterator<Item = &Assignment> {
+        self.given.iter().filter(move |given| given.stage == stage && !given.is_copy)
+    }
+}
+
+impl Batch {
+    pub(super) fn batch_ledger_mut(&mut self, control: ReplicaId) -> &mut BatchLedger {
+        if self.books.len() <= control.index() {
+            self.books.resize(control.index() + 1, BatchLedger::default());
+        }
+        let books = &mut self.books[control.index()];
+        books.jobs.resize(self.jobs.len(), JobLedger::default());
+        books
+    }
+}
+
+impl World {
+    /// A control node becomes the leader.
+    #[inline(never)]
+    pub(in crate::world) fn open_batch_ledger(&mut self, control: ReplicaId) {
+        *self.batch_mut().batch_ledger_mut(control) = BatchLedger::default();
+    }
+
+    /// A task of a job was recorded, or came back.
+    #[inline(never)]
+    pub(in crate::world) fn queue_member(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(member) = self.batch().member(task) else { return };
+        if let Some(cause) = self.batch().cancellation(task) {
+            return self.reject(control, task, RejectReason::Dropped, cause, sink);
+        }
+        let books = self.batch_mut().batch_ledger_mut(control);
+        let waiting = &mut books.jobs[member.job].waiting;
+        match member.is_copy {
+            true => books.copies.push(task),
+            false => waiting.insert(waiting.partition_point(|(other, _)| *other < task), (task, member.index)),
+        }
+        let length = waiting.len() as u32 + u32::from(member.is_copy);
+        self.controls[control.index()].dispatcher.undecided = true;
+        self.emit(sink, Site::Control(control), cause, EventKind::TaskQueued { task, length });
+    }
+
+    /// A task is given to a node, of which it takes `need`.
+    #[inline(never)]
+    pub(in crate::world) fn record_member(&mut self, control: ReplicaId, task: TaskId, node: NodeId, need: Resources) {
+        let Some(member) = self.batch().member(task) else { return };
+        let speed = self.controls[control.index()].dispatcher.nodes[node.index()].speed;
+        let (since, batch) = (self.now, self.batch_mut());
+        let end = batch.expected_end(member, speed, since);
+        let books = &mut batch.batch_ledger_mut(control).jobs[member.job];
+        books.given.push(Assignment {
+            task,
+            node,
+            need,
+            stage: member.stage,
+            is_copy: member.is_copy,
+            since,
+            end,
+            recall: None,
+        });
+        books.used = std::array::from_fn(|resource| books.used[resource] + need.amounts::<i64>()[resource]);
+    }
+
+    /// A task left its node.
+    #[inline(never)]
+    pub(in crate::world) fn unbook_member(&mut self, control: ReplicaId, task: TaskId) {
+        let Some(member) = self.batch().member(task) else { return };
+        let BatchLedger { jobs, claim, .. } = self.batch_mut().batch_ledger_mut(control);
+        let books = &mut jobs[member.job];
+        if let Some(place) = books.given.iter().position(|given| given.task == task) {
+            let need: Amounts = books.given.remove(place).need.amounts();
+            books.used = std::array::from_fn(|resource| books.used[resource] - need[resource]);
+        }
+        if let Some(claim) = claim {
+            claim.victims.retain(|victim| *victim != task);
+        }
+    }
+
+    /// Rejects the cancelled tasks that wait, and marks those with a node.
+    pub(super) fn withdraw_cancelled(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        for (task, cause) in self.batch().cancelled.clone() {
+            let Some(member) = self.batch().member(task) else { continue };
+            let BatchLedger { jobs, copies, .. } = self.batch_mut().batch_ledger_mut(control);
+            let books = &mut jobs[member.job];
+            books.given.iter_mut().filter(|given| given.task == task).for_each(|given| given.stop(cause));
+            let place = books.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
+            let original = place.and_then(|place| books.waiting.remove(place));
+            let copy = copies.iter().position(|copy| *copy == task).map(|place| copies.remove(place));
+            if original.is_some() || copy.is_some() {
+                self.reject(control, task, RejectReason::Dropped, cause, sink);
+            }
+        }
+    }
+
+    /// Marks what is left of gangs below their minimum.
+    pub(super) fn stop_broken_gangs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        for job in 0..self.batch().jobs.len() {
+            let batch = self.batch();
+            let (progress, books) = (&batch.jobs[job], &batch.books[control.index()].jobs[job]);
+            let (stage, gang) = (progress.stage, batch.plan.stages[job][progress.stage].gang);
+            if gang == 1 || books.placed(stage).count() + progress.done >= gang {
+                continue;
+            }
+            let members = books.placed(stage).filter(|given| given.recall.is_none()).count() as u32;
+            if members > 0 {
+                let stopped = JobEvent::GangStopped { job: job as u16, members };
+                let cause = self.emit_job(sink, Site::Control(control), None, stopped);
+                self.batch_mut().batch_ledger_mut(control).jobs[job]
+                    .given
+                    .iter_mut()
+                    .for_each(|given| given.stop(cause));
+            }
+        }
+    }
+
+    /// Sends the recalls that are due, and says when the next is.
+    pub(super) fn send_recalls(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) -> Time {
+        let (now, mut next, mut due) = (self.now, Time::NEVER, Vec::new());
+        let Some(batch) = &mut self.batch else { return next };
+        let node = &mut self.controls[control.index()];
+        for given in
+            std::sync::Arc::make_mut(batch).batch_ledger_mut(control).jobs.iter_mut().flat_map(|job| &mut job.given)
+        {
+            let Some(recall) = given.recall.as_mut().filter(|recall| recall.sent < RECALLS) else { continue };
+            if recall.due <= now {
+                let Some(attempt) = node.recallable(given.task, given.node) else { continue };
+                (recall.sent, recall.due) = (recall.sent + 1, now + RECALL_AGAIN);
+                due.push((given.node, given.task, attempt, recall.cause));
+            }
+            next = next.min(recall.due);
+        }
+        for (node, task, attempt, cause) in due {
+            self.recall(control, node, task, attempt, cause, sink);
+        }
+        next
+    }
+
+    /// Shows the tasks of jobs that wait at the leader behind those of the central queue.
+    #[inline(never)]
+    pub(in crate::world) fn show_members(&self, view: &mut QueueView) {
+        let Some(books) = self.serving_batch_ledger() else { return };
+        let originals = books.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
+        let shown = originals.chain(&books.copies).take(SHOWN.saturating_sub(view.tasks.len()));
+        view.tasks.extend(shown.filter_map(|task| Some(self.task_detail(*task)?.task)));
+        view.length += books.jobs.iter().map(|job| job.waiting.len()).sum::<usize>() + books.copies.len();
+    }
+
+    pub(super) fn serving_batch_ledger(&self) -> Option<&BatchLedger> {
+        self.batch().books.get(self.serving_control()?.index())
+    }
+}

@@ -1,0 +1,303 @@
+//! Persistence: saves runs, autosaves the tab's state, and offers to restore another tab's. The rules are in
+//! [`crate::state::saved`].
+
+use super::{App, Msg};
+use crate::browser;
+use crate::browser::save;
+use crate::state::offer::{Offer, SaveCommand};
+use crate::state::race::LaneRequest;
+use crate::state::saved::{ClosedTab, Entry, Found, alive, file, import, is_worth_keeping, left_behind, store};
+use crate::state::{Banner, Command, Dialog, share};
+use gloo_timers::callback::Timeout;
+use std::cell::Cell;
+use std::rc::Rc;
+use switchyard::link::{LINK_LIMIT, Link};
+use switchyard_picture::library;
+use switchyard_picture::text::Text;
+use wasm_bindgen_futures::spawn_local;
+use yew::Context;
+
+/// How long after a change the state is kept, in milliseconds.
+const CALM_MS: u32 = 500;
+/// How often it is kept while time passes, in milliseconds; and the least share of the time that goes into it.
+const AGAIN_MS: f64 = 5_000.0;
+const SHARE: f64 = 100.0;
+/// Under this the browser remembers that there may be something to offer: most visits ask no more than that.
+const FLAG: &str = "left";
+
+/// What the page knows of its own state's being kept.
+#[derive(Default)]
+pub struct Autosave {
+    /// The number under which it is kept, once it is.
+    id: Option<String>,
+    /// True when something was done by hand that is saved nowhere.
+    touched: bool,
+    /// True once anything was done: then nothing is offered any more.
+    acted: bool,
+    /// What was kept last.
+    kept: String,
+    /// What a person called the run that this one comes from.
+    name: Option<String>,
+    due: Option<Timeout>,
+    /// True when the browser does not keep it: then it is not asked again. A person who saves hears why.
+    refused: Rc<Cell<bool>>,
+}
+
+/// True for a command that does something to the run that is to be had nowhere else.
+fn touches(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::ApplyInput(_)
+            | Command::Fork
+            | Command::RenameBranch(..)
+            | Command::DeleteBranch(_)
+            | Command::Undo
+            | Command::Redo
+            | Command::Lanes(LaneRequest::Set(..) | LaneRequest::Bind(..))
+    )
+}
+
+/// True for what the reader asks for; notes that go by themselves and the like are none of it.
+fn is_an_act(command: &Command) -> bool {
+    !matches!(
+        command,
+        Command::Saved(_)
+            | Command::DragFile(_)
+            | Command::Focus(_)
+            | Command::HideNote
+            | Command::LinkCopied(_)
+            | Command::SetTheme(_)
+            | Command::SwitchLanguage
+    )
+}
+
+impl App {
+    /// Sees what a command means for the state that is kept.
+    pub(super) fn notice(&mut self, command: &Command) {
+        if self.ui.embed.is_some() {
+            return;
+        }
+        if is_an_act(command) {
+            self.keeper.acted = true;
+            if self.ui.offer.is_some() {
+                self.decline();
+            }
+        }
+        if touches(command) {
+            self.touch();
+        }
+    }
+
+    /// Something was done that is to be had nowhere else.
+    pub(super) fn touch(&mut self) {
+        self.keeper.touched = self.ui.embed.is_none();
+    }
+
+    /// Lets the state be kept once things are calm, if there is something to keep.
+    pub(super) fn keep_later(&mut self, cx: &Context<Self>) {
+        if self.keeper.touched && self.keeper.due.is_none() {
+            self.keep_in(cx, CALM_MS);
+        }
+    }
+
+    fn keep_in(&mut self, cx: &Context<Self>, ms: u32) {
+        let link = cx.link().clone();
+        self.keeper.due = Some(Timeout::new(ms, move || link.send_message(Msg::Keep)));
+    }
+
+    /// Keeps the state, and again while time passes.
+    pub(super) fn keep(&mut self, cx: &Context<Self>) {
+        self.keeper.due = None;
+        if self.keeper.touched && !self.keeper.refused.get() {
+            self.keep_now(cx);
+        }
+    }
+
+    fn keep_now(&mut self, cx: &Context<Self>) {
+        let began = browser::now_ms();
+        let link = share::link_of(&self.player.session().borrow(), &self.ui);
+        let text = if is_worth_keeping(&link) { link.encode() } else { String::new() };
+        if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.keeper.kept {
+            let id = self.keeper.id.get_or_insert_with(|| {
+                let id = store::new_id();
+                alive::hold(&id);
+                id
+            });
+            let name = self.keeper.name.clone().unwrap_or_default();
+            let left = ClosedTab { address: self.written.clone(), whole: self.written == text, declined: false };
+            let entry = Entry { left: Some(left), ..Entry::of(&link, id.clone(), &name, store::now_ms()) };
+            self.keeper.kept.clone_from(&text);
+            browser::store(FLAG, "1");
+            let refused = Rc::clone(&self.keeper.refused);
+            spawn_local(async move {
+                refused.set(store::put(&[(entry, Some(&text))]).await.is_err());
+            });
+        }
+        if self.player.playing() {
+            let pause = ((browser::now_ms() - began) * SHARE).max(AGAIN_MS);
+            self.keep_in(cx, pause as u32);
+        }
+    }
+
+    /// The state is to be had elsewhere, or is not wanted: nothing of it stays behind.
+    pub(super) fn let_go(&mut self) {
+        let Autosave { id, acted, refused, .. } = std::mem::take(&mut self.keeper);
+        self.keeper = Autosave { acted, refused, ..Autosave::default() };
+        if let Some(id) = id {
+            forget(id);
+        }
+    }
+
+    /// Looks for what a tab that is gone left, if the browser remembers that one may have.
+    pub(super) fn offer_closed_tab(&self) {
+        if self.ui.embed.is_none() && browser::stored(FLAG).is_some() {
+            self.find_left();
+        }
+    }
+
+    fn find_left(&self) {
+        let (emit, address) = (self.emit.clone(), self.written.clone());
+        spawn_local(async move {
+            let Ok(listing) = store::entries().await else { return };
+            let alive = alive::ids().await;
+            let (found, old) = left_behind(&listing.entries, &alive, &address, store::now_ms());
+            // What cannot be deleted now is old the next time, too.
+            let _ = store::delete(&old).await;
+            let some = listing.entries.iter().any(|entry| entry.left.is_some() && !old.contains(&entry.id));
+            if !some {
+                browser::forget(FLAG);
+            }
+            match found {
+                Found::Offer(entry) => emit.emit(Command::Saved(SaveCommand::Offer(Offer::Continue(Box::new(entry))))),
+                Found::Same(id) => emit.emit(Command::Saved(SaveCommand::Adopt(id))),
+                Found::Nothing => {}
+            }
+        });
+    }
+
+    /// Takes the offer away; what was left behind is not offered a second time.
+    fn decline(&mut self) {
+        let Some(Offer::Continue(entry)) = self.ui_mut().offer.take() else { return };
+        let left = entry.left.clone().map(|left| ClosedTab { declined: true, ..left });
+        // Offered again, if need be.
+        spawn_local(async move { drop(store::put(&[(Entry { left, ..*entry }, None)]).await) });
+    }
+
+    /// Does what is requested about kept runs.
+    pub(super) fn change_kept(&mut self, cx: &Context<Self>, request: SaveCommand) {
+        let lang = self.ui.lang;
+        match request {
+            SaveCommand::Save => self.save_run(),
+            SaveCommand::Saved(Ok(name)) => {
+                self.let_go();
+                // The sheet has said so itself.
+                if self.ui.dialog != Dialog::Saved {
+                    self.show_note(cx, lang.fill(Text::SavedAs, &[&name]));
+                }
+                self.keeper.name = Some(name);
+            }
+            SaveCommand::Saved(Err(trouble)) => {
+                self.ui_mut().offer = Some(Offer::File(lang.fill(Text::NotSaved, &[&trouble.told(lang)])));
+            }
+            SaveCommand::File => self.save_file(cx),
+            // Who has begun already is not held up.
+            SaveCommand::Offer(Offer::Continue(_)) if self.keeper.acted => {}
+            SaveCommand::Offer(offer) => self.ui_mut().offer = Some(offer),
+            SaveCommand::Decline => self.decline(),
+            SaveCommand::Fetch(entry) => self.fetch(entry),
+            SaveCommand::Open(entry, text) => self.open_kept(cx, *entry, &text),
+            SaveCommand::Adopt(id) => self.adopt(id),
+            SaveCommand::Bring(name, bytes) => {
+                let emit = self.emit.clone();
+                spawn_local(async move {
+                    let brought = import::bring(lang, vec![(name.clone(), Ok(bytes))]).await;
+                    emit.emit(Command::Saved(match brought {
+                        Ok(said) => SaveCommand::Say(said),
+                        Err(trouble) => SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), trouble.told(lang)),
+                    }));
+                });
+            }
+            SaveCommand::Say(said) => {
+                self.ui_mut().dialog = Dialog::Saved;
+                self.show_note(cx, said);
+            }
+            SaveCommand::Fail(title, detail) => self.ui_mut().banner = Some(Banner::error(title, detail)),
+        }
+    }
+
+    /// The run as it is now, and its default name.
+    fn run_and_name(&self) -> (Link, String) {
+        let link = share::link_of(&self.player.session().borrow(), &self.ui);
+        let name = self.keeper.name.clone();
+        let name = name.unwrap_or_else(|| Entry::of(&link, String::new(), "", 0).titled(self.ui.lang));
+        (link, name)
+    }
+
+    fn save_run(&mut self) {
+        let (link, name) = self.run_and_name();
+        let (emit, text) = (self.emit.clone(), link.encode());
+        spawn_local(async move {
+            emit.emit(Command::Saved(SaveCommand::Saved(store::save(&link, &text, &name).await)));
+        });
+    }
+
+    /// Saves the run as a file: whatever its length, it can be opened again.
+    fn save_file(&mut self, cx: &Context<Self>) {
+        let (link, name) = self.run_and_name();
+        let name = file::name_of(&name);
+        let lang = self.ui.lang;
+        self.ui_mut().offer = None;
+        match save::text(&link.encode(), &name) {
+            Ok(()) => {
+                self.let_go();
+                self.show_note(cx, lang.fill(Text::FileSaved, &[&name]));
+            }
+            Err(why) => {
+                let title = lang.fill(Text::ExportFailed, &[&why]);
+                self.ui_mut().banner = Some(Banner::error(title, String::new()));
+            }
+        }
+    }
+
+    fn fetch(&mut self, entry: Box<Entry>) {
+        let (emit, lang) = (self.emit.clone(), self.ui.lang);
+        let ui = self.ui_mut();
+        (ui.offer, ui.dialog) = (None, Dialog::None);
+        spawn_local(async move {
+            emit.emit(Command::Saved(match store::link(&entry.id).await {
+                Ok(text) => {
+                    switchyard_interpreter::ready_for(|| library::skim(&text)).await;
+                    SaveCommand::Open(entry, text)
+                }
+                Err(trouble) => SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), trouble.told(lang)),
+            }));
+        });
+    }
+
+    /// Shows a kept run; what a tab left is kept on under its number.
+    fn open_kept(&mut self, cx: &Context<Self>, entry: Entry, text: &str) {
+        if !self.follow_link(text) {
+            return;
+        }
+        self.keeper.acted = true;
+        self.keeper.name = Some(entry.name).filter(|name| !name.is_empty());
+        if entry.left.is_some() {
+            self.adopt(entry.id);
+            self.keep_later(cx);
+        }
+    }
+
+    fn adopt(&mut self, id: String) {
+        if self.keeper.id.is_none() {
+            alive::hold(&id);
+            self.keeper.id = Some(id);
+            self.touch();
+        }
+    }
+}
+
+/// Forgets the state that is kept under this number.
+fn forget(id: String) {
+    // What stays is offered once too often.
+    spawn_local(async move { drop(store::delete(&[id]).await) });
+}

@@ -1,0 +1,56 @@
+//! The sheet on which the reader says which heading of a table is which column.
+
+use crate::state::columns::{Origin, Request};
+use crate::state::{Command, Scene};
+use crate::widgets::dialog::Leaf;
+use crate::widgets::form::chooser;
+use switchyard_picture::text::Text;
+use yew::{Html, html};
+
+/// The columns that are offered, each with its label and its name for tests. The table of jobs has only the first [`OF_JOBS`].
+const COLUMNS: [(&str, Text, &str); 11] = [
+    ("length", Text::ColumnsLength, "column-length"),
+    ("arrival", Text::JobsArrival, "column-arrival"),
+    ("name", Text::ColumnsName, "column-name"),
+    ("priority", Text::JobsPriority, "column-priority"),
+    ("deadline", Text::JobsDeadline, "column-deadline"),
+    ("period", Text::ColumnsPeriod, "column-period"),
+    ("estimate", Text::ColumnsEstimate, "column-estimate"),
+    ("cpu", Text::ColumnsCpu, "column-cpu"),
+    ("memory", Text::ColumnsMemory, "column-memory"),
+    ("class", Text::ColumnsClass, "column-class"),
+    ("weight", Text::ColumnsWeight, "column-weight"),
+];
+const OF_JOBS: usize = 5;
+
+/// The sheet.
+pub fn columns(scene: &Scene) -> Html {
+    let Some(mapping) = &scene.ui.mapping else { return Html::default() };
+    // An option's value is the number of its heading, counted from 1; 0 is none.
+    let mut options = vec![("0".to_owned(), scene.translate(Text::ColumnsNone).to_owned())];
+    for (heading, sample) in mapping.chooser.headings() {
+        let label =
+            if sample.is_empty() { heading.clone() } else { scene.fill(Text::ColumnsSample, &[heading, sample]) };
+        options.push((options.len().to_string(), label));
+    }
+    let select = |&(column, label, id): &(&'static str, Text, &'static str)| {
+        let current = mapping.chooser.heading_of(column).map_or(0, |index| index + 1).to_string();
+        let pick =
+            scene.emit.reform(move |number: usize| Command::Columns(Request::Pick(column, number.checked_sub(1))));
+        chooser(scene, label, id, &options, &current, pick)
+    };
+    let count = if matches!(mapping.origin, Origin::Paste(..)) { OF_JOBS } else { COLUMNS.len() };
+    let selects: Vec<Html> = COLUMNS.iter().take(count).map(select).collect();
+    let is_incomplete = !mapping.chooser.is_complete();
+    html! {
+        <Leaf scene={scene.clone()} title={Text::ColumnsTitle} name="columns-sheet">
+            <p>{ scene.translate(Text::ColumnsIntro) }</p>
+            <div class="export-choices column-choices">{ for selects }</div>
+            <footer>
+                <span class="soft">{ scene.translate(Text::ColumnsHint) }</span>
+                <button class="plain" onclick={scene.on(Command::CloseDialog)}>{ scene.translate(Text::Cancel) }</button>
+                <button class="plain main" data-testid="apply-columns" disabled={is_incomplete} onclick={scene.on(Command::Columns(Request::Apply))}>{ scene.translate(Text::Apply) }</button>
+            </footer>
+        </Leaf>
+    }
+}

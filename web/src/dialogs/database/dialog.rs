@@ -1,0 +1,136 @@
+//! The sheet of a database: its sweeps, of which one is unfolded, and its runs. The latest come first.
+
+use super::{chart, clipped, runs};
+use crate::state::Scene;
+use crate::widgets::dialog::Leaf;
+use crate::widgets::form::chooser;
+use crate::widgets::icons::icon;
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard_database::{State, Sweep};
+use switchyard_picture::text::Text;
+use yew::{Component, Context, Html, html};
+
+/// A sweep with more rows than this in all its charts shows one figure at a time.
+const ROWS_AT_ONCE: usize = 100;
+
+pub enum Msg {
+    /// Unfolds the sweep with this number, or folds it.
+    Fold(i64),
+    /// Shows the figure at this place.
+    Figure(usize),
+}
+
+pub struct Listing {
+    unfolded: Option<i64>,
+    figure: usize,
+}
+
+impl Component for Listing {
+    type Message = Msg;
+    type Properties = Scene;
+
+    fn create(cx: &Context<Self>) -> Self {
+        let alone = cx.props().ui.database.as_ref().filter(|opened| opened.contents.runs.is_empty());
+        Self { unfolded: alone.and_then(|opened| opened.contents.sweeps.keys().next_back().copied()), figure: 0 }
+    }
+
+    fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Fold(number) => {
+                *self = Self { unfolded: (self.unfolded != Some(number)).then_some(number), figure: 0 }
+            }
+            Msg::Figure(place) => self.figure = place,
+        }
+        true
+    }
+
+    fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
+        if cx.props().ui.database != old.ui.database {
+            *self = Self::create(cx);
+        }
+        // The run behind it goes on, and changes nothing here.
+        cx.props().ui != old.ui
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let Some(opened) = &scene.ui.database else { return html! {} };
+        let (runs, sweeps, unlisted) = (&opened.contents.runs, &opened.contents.sweeps, opened.contents.unlisted);
+        let is_growing = runs.values().any(|run| run.state == State::Unfinished)
+            || sweeps.values().any(|sweep| sweep.comparisons.is_empty())
+            || runs.is_empty() && sweeps.is_empty();
+        html! {
+            <Leaf scene={scene.clone()} title={Text::Database} name="database-sheet">
+                <Stylesheet text={include_str!("style.css")} />
+                <p class="db-name soft">{ &*opened.name }</p>
+                if runs.is_empty() && sweeps.is_empty() {
+                    <p class="soft saved-none">{ scene.translate(Text::DatabaseNothing) }</p>
+                }
+                if is_growing && !opened.has_log {
+                    <p class="db-hint" data-testid="database-log">{ scene.fill(Text::DatabaseLog, &[&opened.name]) }</p>
+                }
+                if !sweeps.is_empty() {
+                    <section>
+                        <h3>{ scene.translate(Text::DatabaseSweeps) }</h3>
+                        <ul class="db-list">{ for sweeps.iter().rev().map(|(number, sweep)| self.sweep(cx, *number, sweep)) }</ul>
+                    </section>
+                }
+                if !runs.is_empty() {
+                    <section>
+                        <h3>{ scene.translate(Text::DatabaseRuns) }</h3>
+                        <ul class="db-list">{ for runs.iter().rev().map(|(number, run)| runs::line(scene, *number, run)) }</ul>
+                    </section>
+                }
+                if unlisted > 0 {
+                    <p class="soft">{ scene.fill(Text::DatabaseUnlisted, &[&unlisted.to_string()]) }</p>
+                }
+            </Leaf>
+        }
+    }
+}
+
+impl Listing {
+    fn sweep(&self, cx: &Context<Self>, number: i64, sweep: &Sweep) -> Html {
+        let (scene, design, is_unfolded) = (cx.props(), &sweep.design, self.unfolded == Some(number));
+        let trials = scene.fill(Text::DatabaseTrials, &[&sweep.trials.to_string(), &design.trials().to_string()]);
+        html! {
+            <li>
+                <button class="db-line" data-testid={format!("database-sweep-{number}")} aria-expanded={is_unfolded.to_string()}
+                    onclick={cx.link().callback(move |_| Msg::Fold(number))}>
+                    <span class="db-number">{ number }</span>
+                    <strong>{ clipped(&design.title) }</strong>
+                    <span class="db-facts">
+                        <span>{ scene.ui.lang.count(design.settings.len() as u64, Text::DatabaseSetting, Text::DatabaseSettings) }</span>
+                        <span>{ trials }</span>
+                        if sweep.unmet > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsUnmet, &[&sweep.unmet.to_string()]) }</span> }
+                        <span>{ scene.fill(Text::DatabaseVersion, &[&clipped(&design.version)]) }</span>
+                    </span>
+                    <span class="db-verb">{ icon(if is_unfolded { "up" } else { "down" }) }</span>
+                </button>
+                if is_unfolded {
+                    <div class="db-result" data-testid="database-result">{ self.result(cx, sweep) }</div>
+                }
+            </li>
+        }
+    }
+
+    fn result(&self, cx: &Context<Self>, sweep: &Sweep) -> Html {
+        let (scene, comparisons) = (cx.props(), &sweep.comparisons);
+        let Some(chosen) = comparisons.get(self.figure) else {
+            return html! { <p class="soft">{ scene.translate(Text::DatabaseNoResult) }</p> };
+        };
+        let is_long = comparisons.len() > 1 && comparisons.len() * chosen.rows.len() > ROWS_AT_ONCE;
+        let figures: Vec<_> = comparisons.iter().map(|it| (it.figure.clone(), clipped(&it.figure))).collect();
+        html! {
+            <>
+                if is_long {
+                    { chooser(scene, Text::DatabaseFigure, "database-figure", &figures, &chosen.figure, cx.link().callback(Msg::Figure)) }
+                    { chart::chart(scene, sweep, chosen) }
+                } else {
+                    { for comparisons.iter().map(|comparison| chart::chart(scene, sweep, comparison)) }
+                }
+                <p class="soft db-key">{ scene.translate(Text::DatabaseKey) }</p>
+            </>
+        }
+    }
+}

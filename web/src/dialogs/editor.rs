@@ -1,0 +1,111 @@
+//! The scenario editor: numbered lines, the first error at its line, and links to the manual. The run goes on until the text is applied.
+
+use crate::state::{Command, Scene};
+use crate::widgets::dialog::Leaf;
+use crate::widgets::field::field_link;
+use crate::widgets::notes;
+use switchyard::scenario::Scenario;
+use switchyard_picture::caret::field_at;
+use switchyard_picture::library::{self, describe_refusal};
+use switchyard_picture::text::Text;
+use web_sys::{Element, HtmlTextAreaElement};
+use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
+
+/// The editor.
+pub struct Editor {
+    text: String,
+    /// The path of the field in which the caret is.
+    field: String,
+    numbers: NodeRef,
+    area: NodeRef,
+}
+
+impl Component for Editor {
+    type Message = ();
+    type Properties = Scene;
+
+    fn create(cx: &Context<Self>) -> Self {
+        // A script may be typed here, and each key has the text read at once.
+        wasm_bindgen_futures::spawn_local(switchyard_interpreter::ready());
+        let text = cx.props().frame.session().to_scenario().to_yaml();
+        Self { text, field: String::new(), numbers: NodeRef::default(), area: NodeRef::default() }
+    }
+
+    /// The text was edited, or the caret may have moved.
+    fn update(&mut self, _cx: &Context<Self>, (): ()) -> bool {
+        let Some(area) = self.area.cast::<HtmlTextAreaElement>() else { return false };
+        let text = area.value();
+        let field = field_at(&text, area.selection_start().ok().flatten().unwrap_or_default() as usize);
+        let changed = text != self.text || field != self.field;
+        (self.text, self.field) = (text, field);
+        changed
+    }
+
+    fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
+        // A new frame must not redraw a text that is being edited.
+        cx.props().ui != old.ui
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let parsed = library::parse(&self.text);
+        let notes = parsed.as_ref().map(Scenario::notes).unwrap_or_default();
+        let error = parsed.err();
+        let bad_line = error.as_ref().and_then(|error| error.place).map(|place| place.0 as usize);
+        let lines = self.text.split('\n').count();
+        let update = cx.link().callback(|()| ());
+        let wrong_field = error.as_ref().filter(|error| !error.path.is_empty());
+        let wrong_field = wrong_field.map(|error| field_link(scene, &error.path, "error-field"));
+        let said = error
+            .as_ref()
+            .map_or_else(|| scene.translate(Text::Valid).to_owned(), |error| describe_refusal(scene.ui.lang, error));
+        let apply = match error {
+            None => scene.on(Command::OpenText(self.text.clone())),
+            Some(_) => Callback::noop(),
+        };
+        html! {
+            <Leaf scene={scene.clone()} title={Text::EditorTitle} name="editor">
+                    <div class="editor">
+                        <div class="numbers" ref={self.numbers.clone()} aria-hidden="true">
+                            { for (1..=lines).map(|line| html! {
+                                <span key={line} class={(Some(line) == bad_line).then_some("bad")}>{ line }</span>
+                            }) }
+                        </div>
+                        <textarea ref={self.area.clone()} autofocus=true spellcheck="false" wrap="off" data-testid="editor-text"
+                            aria-label={scene.translate(Text::EditorTitle)} aria-invalid={bad_line.is_some().to_string()}
+                            value={self.text.clone()} onscroll={follow(&self.numbers)}
+                            oninput={update.reform(drop)} onkeyup={update.reform(drop)} onclick={update.reform(drop)} />
+                    </div>
+                    { notes::list(scene.ui.lang, &notes, "editor-notes") }
+                    <footer>
+                        <p class={if bad_line.is_some() || said != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
+                            data-testid="editor-error">{ &said }</p>
+                        <p>{ for wrong_field }{ field_link(scene, &self.field, "caret-field") }</p>
+                        <span class="soft">{ scene.translate(Text::EditorHint) }</span>
+                        <button class="plain" onclick={scene.on(Command::CloseDialog)}>{ scene.translate(Text::Cancel) }</button>
+                        <button class="plain main" data-testid="apply" disabled={said != scene.translate(Text::Valid)} onclick={apply}>
+                            { scene.translate(Text::Apply) }
+                        </button>
+                    </footer>
+            </Leaf>
+        }
+    }
+
+    fn rendered(&mut self, _cx: &Context<Self>, first: bool) {
+        if let Some(area) = self.area.cast::<HtmlTextAreaElement>().filter(|_| first) {
+            // A text starts with its caret at the end; the reader starts at the top.
+            let _ = area.set_selection_range(0, 0);
+            area.set_scroll_top(0);
+        }
+    }
+}
+
+/// Keeps the numbers beside their lines.
+fn follow(numbers: &NodeRef) -> Callback<Event> {
+    let numbers = numbers.clone();
+    Callback::from(move |event: Event| {
+        if let Some((numbers, area)) = numbers.cast::<Element>().zip(event.target_dyn_into::<HtmlTextAreaElement>()) {
+            numbers.set_scroll_top(area.scroll_top());
+        }
+    })
+}

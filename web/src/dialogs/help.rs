@@ -1,0 +1,39 @@
+//! The help sheet: what the page is for, and every verb with its keys.
+
+use crate::state::Scene;
+use crate::widgets::dialog::Leaf;
+use switchyard_picture::text::Text;
+use switchyard_picture::verbs::{ACTIONS, Group, shown};
+use yew::{Html, html};
+
+/// The sheet.
+pub fn help(scene: &Scene) -> Html {
+    let group = |group: Group, title: Text| {
+        let listed = ACTIONS.iter().filter(|action| action.group == group);
+        html! {
+            <section>
+                <h3>{ scene.translate(title) }</h3>
+                <dl class="keys">
+                    { for listed.map(|action| html! {
+                        <div key={action.key}>
+                            <dt>{ scene.translate(action.label) }</dt>
+                            <dd>{ for action.keys.iter().map(|key| html! { <kbd>{ shown(key) }</kbd> }) }</dd>
+                        </div>
+                    }) }
+                </dl>
+            </section>
+        }
+    };
+    html! {
+        <Leaf scene={scene.clone()} title={Text::HelpTitle} name="help-sheet">
+            <p>{ scene.translate(Text::HelpIntro) }</p>
+            <p>{ scene.translate(Text::HelpKeys) }</p>
+            <p><a href="../learn/">{ scene.translate(Text::Lessons) }</a>{ ": " }{ scene.translate(Text::LessonsHint) }</p>
+            <div class="columns">
+                { group(Group::Time, Text::GroupTime) }
+                { group(Group::Node, Text::GroupNodes) }
+                { group(Group::Page, Text::GroupPage) }
+            </div>
+        </Leaf>
+    }
+}

@@ -1,0 +1,221 @@
+//! The maker: a form that turns the run on the screen into an exercise, a prediction or a code exercise, as a link, an embed and a file.
+//!
+//! The browser keeps the form, so it outlasts trying the exercise and a reload. Fields report when an edit ends, not at every
+//! key, because each change runs the whole scenario.
+
+mod words;
+mod code;
+mod draft;
+mod form;
+mod code_form;
+mod offers;
+
+use crate::address;
+use crate::browser::{self, save};
+use crate::state::{Command, Scene};
+use crate::widgets::dialog::Leaf;
+use crate::widgets::stylesheet::Stylesheet;
+use draft::{CapturedRun, Draft, Finding, Line};
+use std::rc::Rc;
+use switchyard::exercise::Assignment;
+use switchyard::scenario::{Scenario, from_text, to_yaml};
+use switchyard::script::Role;
+use switchyard_picture::embed::EmbedOptions;
+use switchyard_picture::embed::snippet::{Form, Snippet};
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::script::scripted_role;
+use switchyard_picture::still;
+use switchyard_picture::text::Text;
+use switchyard_picture::views::Embed;
+use wasm_bindgen_futures::JsFuture;
+use yew::{Component, Context, Html, classes, html};
+
+/// Where the browser keeps the form.
+const KEPT: &str = "maker";
+/// What the saved file is called.
+const FILE: &str = "exercise.yaml";
+
+/// What the maker is told.
+pub enum Msg {
+    /// The form was changed.
+    Edit(Edit),
+    /// The run on the screen takes the place of the form's.
+    Take,
+    /// The form begins anew.
+    Clear,
+    /// The exercise is opened as a student would see it.
+    Try,
+    /// The file is to be saved.
+    Save,
+    /// This text is to be copied.
+    Copy(String),
+    /// What came of copying or saving.
+    Said(String),
+}
+
+/// A change of the form.
+pub struct Edit(Box<dyn FnOnce(&mut Draft)>);
+
+/// The sheet.
+pub struct Maker {
+    draft: Draft,
+    /// What is offered for the draft's scenario.
+    actions: Vec<&'static str>,
+    conditions: Rc<[Line]>,
+    /// The roles that decide something in it, that of its script first.
+    roles: Vec<Role>,
+    made: Result<(Assignment, Finding), String>,
+    said: String,
+}
+
+impl Component for Maker {
+    type Message = Msg;
+    type Properties = Scene;
+
+    fn create(cx: &Context<Self>) -> Self {
+        let kept = browser::stored(KEPT).and_then(|text| from_text::<Draft>(&text).ok());
+        Self::of(kept.filter(|draft| !draft.is_blank()).unwrap_or_else(|| Draft::new(taken(cx.props()))), cx.props())
+    }
+
+    fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
+        let scene = cx.props();
+        match msg {
+            Msg::Edit(Edit(edit)) => self.edit(scene, edit),
+            Msg::Take => self.edit(scene, |draft| draft.run = taken(scene)),
+            Msg::Clear => self.edit(scene, |draft| *draft = Draft::new(taken(scene))),
+            Msg::Try => {
+                scene.send(Command::CloseDialog);
+                scene.send(Command::OpenFile(FILE.to_owned(), self.yaml().into_bytes()));
+            }
+            Msg::Save => self.said = save::text(&self.yaml(), FILE).err().unwrap_or_default(),
+            Msg::Copy(text) => {
+                let (written, lang) = (browser::copy(&text), scene.ui.lang);
+                cx.link().send_future(async move {
+                    let is_copied = match written {
+                        Some(written) => JsFuture::from(written).await.is_ok(),
+                        None => false,
+                    };
+                    Msg::Said(
+                        lang.translate(if is_copied { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned(),
+                    )
+                });
+            }
+            Msg::Said(said) => self.said = said,
+        }
+        true
+    }
+
+    fn changed(&mut self, _: &Context<Self>, _: &Scene) -> bool {
+        // Drawing it anew while time passes would overwrite what is being typed.
+        false
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        html! {
+            <Leaf scene={cx.props().clone()} title={Text::MakeTitle} name="maker-sheet">
+                <Stylesheet text={include_str!("maker/style.css")} />
+                <div class="maker">
+                    <div class="maker-form">{ self.form(cx, self.draft.code.as_ref().map(|code| code_form::fields(cx, code, &self.roles))) }</div>
+                    <div class="maker-result">{ self.result(cx) }</div>
+                </div>
+            </Leaf>
+        }
+    }
+}
+
+fn taken(scene: &Scene) -> CapturedRun {
+    let title = still::title(&scene.frame, scene.ui.lang);
+    CapturedRun::of(&scene.frame.session(), title)
+}
+
+impl Maker {
+    fn of(draft: Draft, scene: &Scene) -> Self {
+        let scenario = draft.run.parsed();
+        let mut roles: Vec<_> =
+            Role::ALL.into_iter().filter(|role| scenario.as_ref().is_some_and(|it| it.suits(*role))).collect();
+        if let Some(place) = roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role)) {
+            roles[..=place].rotate_right(1);
+        }
+        let names = scenario.as_ref().map(Scenario::names);
+        let actions = names.as_ref().map(offers::actions).unwrap_or_default();
+        let conditions = names.as_ref().map(offers::conditions).unwrap_or_default().into();
+        Self { made: draft.made(scene.ui.lang), draft, actions, conditions, roles, said: String::new() }
+    }
+
+    fn edit(&mut self, scene: &Scene, edit: impl FnOnce(&mut Draft)) {
+        let mut draft = std::mem::take(&mut self.draft);
+        edit(&mut draft);
+        browser::store(KEPT, &serde_json::to_string(&draft).unwrap_or_default());
+        *self = Self::of(draft, scene);
+    }
+
+    fn yaml(&self) -> String {
+        self.made.as_ref().map(|(assignment, _)| to_yaml(assignment.file())).unwrap_or_default()
+    }
+
+    /// What the run says of the exercise, and the ways to hand it out.
+    fn result(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let said = |usual, of_code| scene.translate(if self.draft.code.is_some() { of_code } else { usual }).to_owned();
+        let (key, finding) = match &self.made {
+            Err(lack) => ("lacking", lack.clone()),
+            Ok((_, Finding::Idle)) => ("idle", said(Text::MakeIdle, Text::MakeCodeIdle)),
+            Ok((_, Finding::Solved)) => ("solved", said(Text::MakeSolved, Text::MakeCodeSolved)),
+            Ok((_, Finding::Untried)) => ("untried", said(Text::MakeUntried, Text::MakeCodeUntried)),
+            Ok((assignment, Finding::Answer(place, at))) => {
+                let choice = assignment.file().choices[*place].said(scene.ui.lang.tag());
+                ("answer", scene.fill(Text::MakeAnswer, &[choice, &stamp(*at)]))
+            }
+        };
+        html! {
+            <>
+                <p class={classes!("maker-finding", (key == "idle").then_some("bad"))} role="status" data-testid="make-finding" data-finding={key}>{ finding }</p>
+                if let Ok((assignment, _)) = &self.made { { self.handouts(cx, assignment) } }
+                <p role="status" class="soft">{ &self.said }</p>
+            </>
+        }
+    }
+
+    fn handouts(&self, cx: &Context<Self>, assignment: &Assignment) -> Html {
+        let scene = cx.props();
+        let link = address::of_exercise(&assignment.link());
+        let handout = |label: Text, id: &'static str, text: String| {
+            let name = format!("{}: {}", scene.translate(Text::MakeCopy), scene.translate(label));
+            let value = text.clone();
+            html! {
+                <div class="maker-handout">
+                    <label class="field"><span>{ scene.translate(label) }</span><textarea readonly=true rows="3" data-testid={id} {value} /></label>
+                    <button class="plain boxed" aria-label={name} onclick={cx.link().callback(move |_| Msg::Copy(text.clone()))}>{ scene.translate(Text::MakeCopy) }</button>
+                </div>
+            }
+        };
+        html! {
+            <>
+                <button class="plain main" data-testid="make-try" onclick={cx.link().callback(|_| Msg::Try)}>{ scene.translate(Text::MakeTry) }</button>
+                { handout(Text::MakeLink, "make-link", link) }
+                { handout(Text::MakeFrame, "make-frame", self.frame(assignment)) }
+                { handout(Text::MakeFile, "make-yaml", self.yaml()) }
+                <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::QuoteSave, &[FILE]) }</button>
+                if self.draft.code.is_some() { <p class="soft">{ scene.translate(Text::MakeCodeKeep) }</p> }
+                else if !self.draft.is_prediction { <p class="soft">{ scene.fill(Text::MakeKeep, &[assignment.name()]) }</p> }
+            </>
+        }
+    }
+
+    /// A frame: course systems take no scripts, and it needs no still picture beside it.
+    fn frame(&self, assignment: &Assignment) -> String {
+        let wanted = EmbedOptions {
+            embed: Embed::STAGE,
+            scenario: String::new(),
+            exercise: Some(assignment.link()),
+            at: None,
+            autoplay: false,
+            theme: None,
+            lang: None,
+        };
+        let title = if self.draft.title.is_empty() { &self.draft.run.title } else { &self.draft.title };
+        let site = &address::site();
+        Snippet { form: Form::Frame, wanted: &wanted, height: None, site, title, picture: "", open: "", start: "" }
+            .markup()
+    }
+}

@@ -1,0 +1,181 @@
+//! The fields of the maker.
+
+use super::code::Code;
+use super::draft::{Draft, Kind, Line};
+use super::{Edit, Maker, Msg};
+use crate::browser;
+use crate::widgets::form::{chooser, tick};
+use crate::widgets::icons::icon;
+use switchyard::clock::Time;
+use switchyard::script::Role;
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::exercise::label;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::{Callback, Context, Event, Html, TargetCast, html};
+
+const KINDS: [(Kind, &str, Text); 3] = [
+    (Kind::Reach, "reach", Text::MakeReach),
+    (Kind::Never, "never", Text::MakeNever),
+    (Kind::End, "end", Text::MakeEnd),
+];
+
+/// A callback that changes the form by what it is given.
+pub fn editing<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, T) + Clone + 'static) -> Callback<T> {
+    cx.link().callback(move |given| {
+        let edit = edit.clone();
+        Msg::Edit(Edit(Box::new(move |draft| edit(draft, given))))
+    })
+}
+
+/// The same by the text of a field.
+pub fn typing(cx: &Context<Maker>, edit: impl Fn(&mut Draft, String) + Clone + 'static) -> Callback<Event> {
+    editing(cx, edit).reform(|event: Event| {
+        let line = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
+        line.or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value())).unwrap_or_default()
+    })
+}
+
+/// The same for the line at a place; a second click may come after the line has gone.
+fn of_line<T>(place: usize, edit: fn(&mut Line, T)) -> impl Fn(&mut Draft, T) + Clone {
+    move |draft, given| {
+        if let Some(line) = draft.lines_mut().get_mut(place) {
+            edit(line, given);
+        }
+    }
+}
+
+impl Maker {
+    /// The form, with the fields of a code exercise in the place of actions and goals.
+    pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
+        let (scene, draft) = (cx.props(), &self.draft);
+        let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
+            let onclick = editing(cx, move |draft, _| {
+                draft.is_prediction = is_prediction;
+                draft.code = role.map(|role| draft.code.take().unwrap_or_else(|| Code::new(role)));
+            });
+            let pressed = (draft.is_prediction == is_prediction && draft.code.is_some() == role.is_some()).to_string();
+            html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed} {onclick}>{ scene.translate(text) }</button> }
+        };
+        let area = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
+            html! { <label class="field"><span>{ scene.translate(text) }</span><textarea rows="2" data-testid={id} value={value.to_owned()} {onchange} /></label> }
+        };
+        let task = if draft.is_prediction { Text::MakeQuestion } else { Text::MakeTask };
+        html! {
+            <>
+                <div class="verbs">
+                    { mode(false, None, Text::MakeExercise, "make-exercise") }
+                    { mode(true, None, Text::MakePrediction, "make-prediction") }
+                    { self.roles.first().map(|role| mode(false, Some(*role), Text::MakeCode, "make-code")) }
+                </div>
+                { self.run(cx) }
+                if let Some(code) = code { { code } } else {
+                    if !draft.is_prediction { { self.allowed(cx) } }
+                    { self.lines(cx) }
+                }
+                <label class="field"><span>{ scene.translate(Text::MakeName) }</span>
+                    <input type="text" data-testid="make-title" value={draft.title.clone()} onchange={typing(cx, |draft, text| draft.title = text)} /></label>
+                { area(task, "make-task", &draft.task, typing(cx, |draft, text| draft.task = text)) }
+                if !draft.is_prediction { { area(Text::MakeHints, "make-hints", &draft.hints, typing(cx, |draft, text| draft.hints = text)) } }
+            </>
+        }
+    }
+
+    fn run(&self, cx: &Context<Self>) -> Html {
+        let (scene, draft) = (cx.props(), &self.draft);
+        let run = &draft.run;
+        let asked = draft.is_prediction.then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &stamp(run.now)]));
+        let until = typing(cx, |draft, text| {
+            if let Some(seconds) = text.parse::<f64>().ok().filter(|seconds| (0.001..=1e6).contains(seconds)) {
+                draft.run.until = Time((seconds * 1e6).round() as u64);
+            }
+        });
+        html! {
+            <fieldset>
+                <legend>{ scene.translate(Text::MakeRun) }</legend>
+                <div class="verbs">
+                    <strong data-testid="make-run">{ asked.unwrap_or_else(|| run.title.clone()) }</strong>
+                    <button class="plain boxed" data-testid="make-take" onclick={cx.link().callback(|_| Msg::Take)}>{ scene.translate(Text::MakeTake) }</button>
+                    <button class="plain boxed" data-testid="make-clear" onclick={cx.link().callback(|_| Msg::Clear)}>{ scene.translate(Text::MakeClear) }</button>
+                </div>
+                <div class="verbs">
+                    <label class="tick">{ scene.translate(Text::MakeUntil) }
+                        <input type="number" min="0" step="any" data-testid="make-until" value={(run.until.0 as f64 / 1e6).to_string()} onchange={until} /></label>
+                    if !draft.is_prediction && !run.script().is_empty() {
+                        { tick(scene, Text::MakeKeepScript, "make-script", !draft.drops_script, editing(cx, |draft, keeps: bool| draft.drops_script = !keeps)) }
+                    }
+                    if !draft.is_prediction && !run.inputs.is_empty() {
+                        { tick(scene, Text::MakeKeepInputs, "make-inputs", draft.keeps_inputs, editing(cx, |draft, keeps| draft.keeps_inputs = keeps)) }
+                    }
+                </div>
+            </fieldset>
+        }
+    }
+
+    fn allowed(&self, cx: &Context<Self>) -> Html {
+        let (scene, draft) = (cx.props(), &self.draft);
+        let action = |name: &'static str| {
+            let set = editing(cx, move |draft, may: bool| {
+                draft.may.retain(|known| known != name);
+                draft.may.extend(may.then(|| name.to_owned()));
+            });
+            Some(tick(scene, label(name)?, format!("may-{name}"), draft.may.iter().any(|known| known == name), set))
+        };
+        let times = typing(cx, |draft, text| draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1));
+        html! {
+            <fieldset data-testid="make-may">
+                <legend>{ scene.translate(Text::MakeMay) }</legend>
+                <div class="maker-actions">{ for self.actions.iter().copied().filter_map(action) }</div>
+                <label class="tick">{ scene.translate(Text::MakeTimes) }
+                    <input type="number" min="1" data-testid="make-times" value={draft.inputs_max.to_string()} onchange={times} /></label>
+            </fieldset>
+        }
+    }
+
+    fn lines(&self, cx: &Context<Self>) -> Html {
+        let (scene, draft) = (cx.props(), &self.draft);
+        let offer = |line: &Line, words: &str| {
+            let (id, line) = (format!("offer-{}", line.goal.when.replace(' ', "-")), line.clone());
+            let onclick = editing(cx, move |draft, _| draft.lines_mut().push(line.clone()));
+            html! { <button class="plain boxed" data-testid={id} {onclick}>{ words }</button> }
+        };
+        html! {
+            <fieldset>
+                <legend>{ scene.translate(if draft.is_prediction { Text::MakeChoices } else { Text::MakeGoals }) }</legend>
+                <ol class="maker-lines">{ for draft.lines().iter().enumerate().map(|(place, line)| self.line(cx, place, line)) }</ol>
+                <div class="maker-offers">
+                    <span class="soft" id="make-offers" tabindex="-1">{ scene.translate(Text::MakeAdd) }</span>
+                    { for self.conditions.iter().map(|line| offer(line, line.goal.said(scene.ui.lang.tag()))) }
+                    { offer(&Line::default(), scene.translate(Text::MakeOwn)) }
+                </div>
+            </fieldset>
+        }
+    }
+
+    fn line(&self, cx: &Context<Self>, place: usize, line: &Line) -> Html {
+        let scene = cx.props();
+        let kinds = KINDS.map(|(_, key, text)| (key.to_owned(), scene.translate(text).to_owned()));
+        let kind = KINDS.iter().find(|(kind, ..)| *kind == line.kind).map_or("", |(_, key, _)| key);
+        let choose = editing(cx, of_line(place, |line, chosen: usize| line.kind = KINDS[chosen].0));
+        let when = typing(cx, of_line(place, |line, text| line.goal.when = text));
+        let say = typing(cx, of_line(place, |line, text: String| line.goal.say = text.trim().into()));
+        let remove = editing(cx, move |draft, _| {
+            if place < draft.lines().len() {
+                draft.lines_mut().remove(place);
+            }
+            browser::focus("make-offers");
+        });
+        let name = scene.fill(Text::MakeRemove, &[&line.goal.when]);
+        // A chooser that was used ignores `selected`: the key makes the lines anew when one comes or goes.
+        html! {
+            <li key={format!("{place}/{}", self.draft.lines().len())} data-testid="make-line">
+                if !self.draft.is_prediction { { chooser(scene, Text::MakeWhen, "make-kind", &kinds, kind, choose) } }
+                <label><span>{ scene.translate(Text::MakeCondition) }</span>
+                    <input type="text" class="maker-when" spellcheck="false" autocapitalize="off" data-testid="make-when" value={line.goal.when.clone()} onchange={when} /></label>
+                <label><span>{ scene.translate(Text::MakeWords) }</span>
+                    <input type="text" value={line.goal.say.say(scene.ui.lang.tag()).to_owned()} onchange={say} /></label>
+                <button class="plain square" title={name.clone()} aria-label={name} onclick={remove}>{ icon("close") }</button>
+            </li>
+        }
+    }
+}
