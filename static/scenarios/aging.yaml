@@ -1,6 +1,6 @@
 version: 1
 title: Aging against starvation
-summary: The tasks of the starvation scenario, but a waiting task rises by one priority every 3 s. Patient tasks get their turn, and urgent ones pay for it.
+summary: Urgent tasks keep one worker busy almost all of the time, but a waiting task rises by one priority every 3 s. Patient tasks get their turn, and urgent ones pay for it.
 seed: 7
 until: 10m
 nodes:

@@ -1,6 +1,6 @@
 version: 1
 title: An alarm calls an operator
-summary: A worker crashes and requests time out. The error budget burns, the alarm fires, and fifteen seconds later an operator restarts the worker.
+summary: A worker crashes and requests time out. The error budget burns, the alert fires, and 15 s later an operator restarts the worker.
 seed: 1
 until: 50s
 nodes:

@@ -1,6 +1,6 @@
 version: 1
 title: An autoscaler that settles
-summary: The same load and the same slow start. The autoscaler aims at 70 % of the processors and goes down only after five calm minutes, so it finds a size and keeps it.
+summary: The load is steady, and a container takes 30 s to start. The autoscaler targets 70 % CPU utilisation and scales down only after five calm minutes, so it finds a size and keeps it.
 seed: 1
 until: 10m
 nodes:

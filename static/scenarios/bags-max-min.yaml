@@ -1,6 +1,6 @@
 version: 1
 title: Bags of tasks, max-min
-summary: The same bags are mapped together, the task that would finish last first. Long tasks run beside short ones, and short ones wait longer.
+summary: Bags of short and long tasks are mapped onto fast and slow nodes, the task that would finish last first. Long tasks run beside short ones, and short ones wait longer.
 seed: 8
 until: 5m
 nodes:

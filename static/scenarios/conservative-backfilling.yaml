@@ -1,6 +1,6 @@
 version: 1
 title: Conservative backfilling
-summary: The same jobs, but each is promised a start when it arrives. The long one would break the promise to the second in line, so it waits; the short one fits into the gap and breaks none.
+summary: Five jobs share four processors, and each gets a reservation when it arrives. The long one would delay the reservation of the second in line, so it waits; the short one fits into the gap and delays none.
 until: 40s
 nodes:
   - {name: machine, cpu: 4}

@@ -1,6 +1,6 @@
 version: 1
 title: Convoy effect avoided
-summary: The tasks of the convoy under shortest job first. The long one goes last, and the mean wait falls from 17 s to 3 s; the machine is done at the same moment.
+summary: One long task and two short ones arrive together, under shortest job first. The long one goes last, and the mean wait is 3 s where the order of arrival gives 17 s; the machine is done at the same moment.
 until: 40s
 nodes:
   - {name: cpu}

@@ -1,6 +1,6 @@
 version: 1
 title: Crash and recovery
-summary: Four workers say every half second that they are alive. Two crash, one after the other; after two seconds without a message the tasks of each are given out again, and none is lost or done twice.
+summary: Four workers send a heartbeat every 0.5 s. Two crash, one after the other; after 2 s without a message their tasks are requeued, and none is lost or done twice.
 seed: 6
 until: 2m
 nodes:

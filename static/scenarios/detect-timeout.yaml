@@ -1,6 +1,6 @@
 version: 1
 title: A timeout that is too short
-summary: Delays vary widely, and w3 crashes at 20 s. A tight timeout notices it soon, and gives up healthy workers too.
+summary: Delays vary widely, and w3 crashes at 20 s. A tight timeout detects it soon, but also declares healthy workers dead.
 seed: 1
 until: 45s
 nodes:

@@ -1,6 +1,6 @@
 version: 1
 title: A graph of tasks, CPOP
-summary: The same graph, with its critical path kept on the fast node, where it needs no data from elsewhere.
+summary: A graph of ten tasks runs on a slow, a plain and a fast node, with its critical path kept on the fast node, where it needs no data from elsewhere.
 seed: 1
 nodes: [{name: slow, speed: 0.5}, {name: plain}, {name: fast, speed: 2}]
 network: {bandwidth: 1}

@@ -1,6 +1,6 @@
 version: 1
 title: A graph of tasks, HEFT
-summary: The same graph, planned beforehand. What has the longest tail goes first, each task where it finishes first, and the slow node gets little.
+summary: A graph of ten tasks is planned beforehand for a slow, a plain and a fast node. The task with the longest path to the end goes first, each task where it finishes first, and the slow node gets little.
 seed: 1
 nodes: [{name: slow, speed: 0.5}, {name: plain}, {name: fast, speed: 2}]
 network: {bandwidth: 1}

@@ -1,6 +1,6 @@
 version: 1
 title: Packing, by Kubernetes' scores
-summary: The same tasks, placed as the kube-scheduler would, filter and then score, with the fullest node scoring most and even use of processors and memory on top. Gaps are filled, and a whole node is often free. Each choice has its funnel.
+summary: Small, medium and node-sized tasks are placed as the kube-scheduler would, filter and then score, with the fullest node scoring most and even use of processors and memory on top. Gaps are filled, and a whole node is often free. Each choice has its funnel.
 seed: 5
 until: 3m
 nodes:

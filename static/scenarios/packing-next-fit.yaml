@@ -1,6 +1,6 @@
 version: 1
 title: Packing, next fit
-summary: The same tasks go to the node that took the last one, and to the next when it is full. Tasks leave again, so by the time the turn comes round there is room, and all nodes get their share.
+summary: Small, medium and node-sized tasks go to the node that took the last one, and to the next when it is full. Tasks leave again, so by the time the turn comes round there is room, and all nodes get their share.
 seed: 5
 until: 3m
 nodes:

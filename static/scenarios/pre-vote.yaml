@@ -1,6 +1,6 @@
 version: 1
 title: Pre-votes prevent the disruption
-summary: The same five control nodes, and the same one cut off. Before it starts an election it asks whether it could win; it gets no answer, and its term stays the same. When it comes back it follows, and the leader goes on.
+summary: One of five control nodes is cut off. Before it starts an election it asks whether it could win; it gets no answer, and its term stays the same. When it comes back it follows, and the leader goes on.
 seed: 1
 until: 20s
 control: {raft: {nodes: 5}}

@@ -1,6 +1,6 @@
 version: 1
 title: Failover to the next region
-summary: "The same regions, and all tasks stay in the east as long as enough of its workers are up. While three of five are down it is good for 56 percent of the tasks, and the rest spills to the west."
+summary: East and west have five workers each, and all tasks stay in the east as long as enough of its workers are up. While three of five are down it takes 56 % of the tasks, and the rest spills to the west.
 seed: 8
 until: 3m
 nodes:

@@ -1,6 +1,6 @@
 version: 1
 title: Sessions by numbered bucket
-summary: "The same sessions by jump hash, which knows workers by number alone. The second of five leaves, those behind it move up, and their sessions with them; the one that joins at the end takes its share only."
+summary: 500 sessions are spread by jump hash, which knows workers by number alone. The second of five leaves, those behind it move up, and their sessions with them; the one that joins at the end takes its share only.
 seed: 9
 until: 3m
 nodes:

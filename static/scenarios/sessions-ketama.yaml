@@ -1,6 +1,6 @@
 version: 1
 title: Sessions on a ring
-summary: "The same sessions, hashed consistently: each worker has 160 points on a ring. Of the worker that leaves the sessions go to others, the one that joins takes its share, and no other session moves."
+summary: "500 sessions on five workers, hashed consistently: each worker has 160 points on a ring. The sessions of a worker that leaves go to others, one that joins takes its share, and no other session moves."
 seed: 9
 until: 3m
 nodes:

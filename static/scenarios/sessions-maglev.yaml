@@ -1,6 +1,6 @@
 version: 1
 title: Sessions in a table
-summary: "The same sessions, looked up in a table that the workers fill in turns. It has only 101 places, few for five workers, so some change hands that need not; with 65,537, Maglev's usual size, hardly any do."
+summary: 500 sessions on five workers, looked up in a table that the workers fill in turns. It has only 101 places, few for five workers, so some sessions move needlessly; with 65,537, Maglev's usual size, hardly any do.
 seed: 9
 until: 3m
 nodes:

@@ -1,6 +1,6 @@
 version: 1
 title: Sixteen workers in turn
-summary: The same tasks and workers, each task bound to the next worker in turn. The lengths of the queues are not looked at, but turns spread tasks more evenly than chance, and tasks take little more than half as long as with random choices.
+summary: 16 workers are 80 % busy, and each task is bound to the next worker in turn. The lengths of the queues are not looked at, but turns spread tasks more evenly than random choice, and tasks take little more than half as long.
 seed: 1
 nodes:
   - {count: 16}

@@ -1,6 +1,6 @@
 version: 1
 title: Spot nodes and consolidation
-summary: Containers start on dear nodes, and consolidation replaces those by cheap spot nodes. When the provider takes one back, its notice is long enough to order another and move within the disruption budget.
+summary: Containers start on expensive nodes, and consolidation replaces those by cheap spot nodes. When the provider reclaims one, the notice is long enough to start another and move within the disruption budget.
 seed: 1
 until: 15m
 nodes:

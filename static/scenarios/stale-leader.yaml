@@ -1,6 +1,6 @@
 version: 1
 title: Stale leader
-summary: The leader of five freezes in the middle of its work and a new one is elected. When the old one goes on, it still finds the answers of its majority in its inbox, believes that it leads, and gives orders; the workers have heard of a later term and refuse them.
+summary: The leader of five control nodes is paused, and a new one is elected. When the old one resumes, it finds its majority's replies in its inbox, believes that it leads, and gives orders; the workers have seen a later term and refuse them.
 seed: 26
 until: 30s
 control: {raft: {nodes: 5, check_quorum: false}}

@@ -1,6 +1,6 @@
 version: 1
 title: Three nodes, round robin
-summary: "The same nodes and tasks, with round robin twice: tasks are dealt to A, B and C in turn, and each node shares its time among its tasks one second at a time. With one task on each node both orders come to the same; submit a few more to see them part."
+summary: "Three nodes and three tasks, with round robin twice: tasks are dealt to A, B and C in turn, and each node shares its time among its tasks one second at a time. With one task on each node the result is that of first come, first served; submit a few more to see a difference."
 until: 10s
 nodes:
   - {name: A}

@@ -1,6 +1,6 @@
 version: 1
 title: Weighted turns, spread out
-summary: "The same workers and tasks, the turns spread out as nginx does it: every other one is the big worker's. Each has as many as before, and hardly any task waits."
+summary: "One worker of weight 6 and six of weight 1, the turns spread out as nginx does it: every other one is the big worker's. Each gets tasks by its weight, and hardly any task waits."
 seed: 1
 nodes:
   - {name: big, speed: 6, weight: 6}

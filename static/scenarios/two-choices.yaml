@@ -1,6 +1,6 @@
 version: 1
 title: The power of two choices
-summary: The same tasks and workers, but for each task two workers are drawn and the less loaded one gets it. One more look than random, and tasks take less than half as long; a third look would add far less.
+summary: 16 workers are 80 % busy. For each task two workers are drawn and the less loaded one gets it. One more look than random, and tasks take less than half as long; a third look would add far less.
 seed: 1
 nodes:
   - {count: 16}

@@ -1,6 +1,6 @@
 version: 1
 title: Turns by weight and by work in hand
-summary: "The same workers and weights, in turns as Envoy gives them: a worker with tasks in hand counts as having so much less weight, so turns come more evenly than by weight alone."
+summary: "One big worker of weight 4 and four small ones of weight 1, in turns as Envoy gives them: a worker with tasks in hand counts as having so much less weight, so turns come more evenly than by weight alone."
 seed: 3
 until: 5m
 nodes:

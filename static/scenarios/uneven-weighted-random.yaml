@@ -1,6 +1,6 @@
 version: 1
 title: Chances by weight
-summary: The same workers, but the big one has weight 4, so it is drawn as often as the four others together. No worker is overloaded; by chance, one now and then gets several tasks in a row.
+summary: One worker is as fast as the four others together and has weight 4, so it is drawn as often as all of them. No worker is overloaded; one still gets, now and then, several tasks in a row.
 seed: 3
 until: 5m
 nodes:

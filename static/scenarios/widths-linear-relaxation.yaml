@@ -1,6 +1,6 @@
 version: 1
 title: Several tasks for each node, relaxed
-summary: The same tasks, planned as if they could be split; tasks that the plan splits go where there is room. This is quick and nearly as good, and each decision says how far from the best it may be.
+summary: Tasks of three widths for a fast, a plain and a slow node are planned as if they could be split; tasks that the plan splits go where there is room. This is quick and nearly as good, and each decision says how far from the best it may be.
 seed: 4
 until: 3m
 nodes:

@@ -4,9 +4,6 @@
 //! express. [`open`] looks at a file's name and content and takes scenarios too, so that every entry point
 //! (command line, file picker, drag and drop) opens the same files.
 //!
-//! The key of a sweep hashes the imported scenario with its summary, so a reworded summary separates a sweep from
-//! its stored trials.
-//!
 //! It must not know the world.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
 

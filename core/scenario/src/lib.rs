@@ -270,6 +270,12 @@ impl Scenario {
     pub fn is_replicated(&self) -> bool {
         self.control.as_ref().is_some_and(|control| control.index() > 0)
     }
+
+    /// True when `other` differs at most in title and summary, which may be corrected after a copy was stored.
+    #[doc(hidden)]
+    pub fn runs_like(&self, other: &Self) -> bool {
+        Self { title: other.title.clone(), summary: other.summary.clone(), ..self.clone() } == *other
+    }
 }
 
 /// Worker node, or `count` identical ones.

@@ -241,7 +241,17 @@ pub fn opening() -> Scenario {
 
 /// The key of the built-in scenario that this is, if it is one and unchanged.
 pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
+    find(scenario, Scenario::eq)
+}
+
+/// The same for a copy with another summary, such as one that was stored before a correction.
+#[doc(hidden)]
+pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
+    find(scenario, |known, copy| known.title == copy.title && known.runs_like(copy))
+}
+
+fn find(scenario: &Scenario, is_it: fn(&Scenario, &Scenario) -> bool) -> Option<&'static str> {
     let alike = |text: &str| text.contains(scenario.title.as_str());
-    let same = |text: &str| Scenario::parse(text).is_ok_and(|known| known == *scenario);
+    let same = |text: &str| Scenario::parse(text).is_ok_and(|known| is_it(&known, scenario));
     SCENARIOS.iter().find(|(_, text)| alike(text) && same(text)).map(|(key, _)| *key)
 }

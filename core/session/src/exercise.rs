@@ -159,7 +159,7 @@ pub fn exercise(key: &str) -> Option<Exercise> {
 /// The exercise that this scenario belongs to, in its latest version that has it.
 pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
     let present = EXERCISES.iter().filter_map(|(key, _)| exercise(key));
-    present.chain(released::all()).find(|exercise| exercise.scenario == *scenario)
+    present.chain(released::all()).find(|exercise| exercise.scenario.runs_like(scenario))
 }
 
 /// Reads an exercise.

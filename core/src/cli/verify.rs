@@ -82,7 +82,7 @@ pub fn assignment(source: &str) -> Result<Assignment> {
 fn graded(text: &str, own: Option<Assignment>, out: &mut dyn Write) -> Result<ExitCode> {
     let link = link::decode(text)?;
     let found = own.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
-    let Some(assignment) = found.filter(|found| found.exercise().scenario == link.scenario) else {
+    let Some(assignment) = found.filter(|found| found.exercise().scenario.runs_like(&link.scenario)) else {
         bail!("the link's scenario belongs to no exercise: start from an exercise's own link, and give inputs by hand");
     };
     let exercise = assignment.exercise();

@@ -48,6 +48,19 @@ fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
 }
 
 #[test]
+fn a_corrected_title_and_summary_keep_the_trials() {
+    let folder = planned("corrected", &format!("{POLICIES}, seeds: 3"));
+    folder.ok("sweep plan.yaml");
+    folder.write("queue.yaml", &QUEUE.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""));
+    replan(&folder, &format!("{POLICIES}, seeds: 4"));
+    let (code, _, told) = folder.call("sweep plan.yaml");
+    assert!(code == 0 && told.contains("ran 2 trials"), "{told}");
+    assert_eq!(folder.rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), ["Queue"]);
+    folder.write("queue.yaml", &QUEUE.replace("0.8", "0.7"));
+    assert!(folder.call("sweep plan.yaml").2.contains("ran 8 trials"));
+}
+
+#[test]
 fn a_trial_is_the_run_with_that_setting_and_seed() {
     let folder = planned("trial", "vary: {queue: [fcfs, sjf], nodes.0.count: [1, 2]}, set: {until: 20s}, seeds: 8");
     let table = folder.ok("sweep plan.yaml --format trials-csv");

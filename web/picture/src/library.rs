@@ -51,7 +51,7 @@ pub fn builtin(place: usize) -> Option<Scenario> {
 
 /// The place of this scenario among the built-in ones, when it is one of them, unchanged.
 pub fn index_of(scenario: &Scenario) -> Option<usize> {
-    let key = builtin::key_of(scenario)?;
+    let key = builtin::origin_of(scenario)?;
     TITLES.iter().position(|(known, _)| *known == key)
 }
 

@@ -196,7 +196,7 @@ fn untouchable(mut element: Element) -> Element {
 pub fn title(frame: &Frame, lang: Lang) -> String {
     let session = frame.session();
     let scenario = session.scenario();
-    let own = builtin::key_of(scenario).and_then(|key| scenario_title(lang, key));
+    let own = builtin::origin_of(scenario).and_then(|key| scenario_title(lang, key));
     match own {
         Some(title) => title.to_owned(),
         None if scenario.title.is_empty() => lang.translate(Text::OwnScenario).to_owned(),

@@ -59,7 +59,7 @@ impl Task {
 
     /// The exercise that takes place in this scenario: the present one, that of the address, or a built-in one.
     pub fn of_scenario(scenario: &Scenario, present: Option<&Self>) -> Option<Self> {
-        let fits = |task: &Self| task.scenario() == scenario || task.is_attempted_in(scenario);
+        let fits = |task: &Self| task.scenario().runs_like(scenario) || task.is_attempted_in(scenario);
         let asked = || Self::parse(&crate::address::exercise()?).ok().filter(fits);
         let builtin = || Assignment::released(exercise::of_scenario(scenario)?).map(Self::new);
         present.cloned().filter(fits).or_else(asked).or_else(builtin)
@@ -68,7 +68,7 @@ impl Task {
     /// True for the scenario of a code exercise under any script and seed.
     fn is_attempted_in(&self, scenario: &Scenario) -> bool {
         let attempt = self.assignment.coding().and_then(|it| Some((it, scenario.policies.script(it.role())?)));
-        attempt.is_some_and(|(coding, script)| coding.scenario(script, scenario.seed) == *scenario)
+        attempt.is_some_and(|(coding, script)| coding.scenario(script, scenario.seed).runs_like(scenario))
     }
 
     /// Where the browser keeps the student's source.

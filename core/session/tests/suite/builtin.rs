@@ -1,7 +1,7 @@
 //! The scenarios that come with the program: each is sound, and its claims about itself are true.
 
 use switchyard_scenario::{FIGURES, Scenario};
-use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, scenario};
+use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, origin_of, scenario};
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::expect::{claims, figure};
 use switchyard_world::world::World;
@@ -27,6 +27,13 @@ fn each_is_what_it_says() {
         let unmet: Vec<_> = claims(&known, &world.view(), &world).into_iter().filter(|claim| !claim.is_met()).collect();
         assert!(unmet.is_empty(), "{key}: {unmet:?}");
     }
+}
+
+#[test]
+fn a_copy_with_an_older_summary_is_recognised_and_its_link_keeps_that() {
+    let copy = Scenario { summary: "The same.".to_owned(), ..scenario("convoy-sjf").unwrap() };
+    assert_eq!((origin_of(&copy), key_of(&copy)), (Some("convoy-sjf"), None));
+    assert_eq!(origin_of(&Scenario { seed: 7, ..copy }), None);
 }
 
 #[test]

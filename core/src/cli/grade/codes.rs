@@ -23,7 +23,7 @@ impl<'a> Codes<'a> {
 
     fn grade_run(&self, text: &str) -> Result<Mark> {
         let (link, exercise) = (link::decode(text)?, self.assignment.exercise());
-        ensure!(link.scenario == exercise.scenario, "the link's scenario is not that of the exercise");
+        ensure!(exercise.scenario.runs_like(&link.scenario), "the link's scenario is not that of the exercise");
         if exercise.grade(link.inputs()).map_err(|foul| anyhow!("{foul}"))?.is_solved(exercise) {
             return Ok(solved());
         }

@@ -41,10 +41,10 @@ pub(super) fn join(db: &mut Connection, file: &Path) -> Result<()> {
             output::note(format_args!("the single runs of {} are skipped: only sweeps are merged", file.display()));
         }
         for (number, mut design, scenario) in trials::sweeps(&part)? {
-            let (theirs, key) = (Trials::read(&part, number, &design)?, design.key(&scenario));
+            let theirs = Trials::read(&part, number, &design)?;
             // Of two plans that differ in their number of seeds, the larger holds.
-            let known = trials::sweeps(db)?.into_iter().find(|(_, other, scenario)| other.key(scenario) == key);
-            design = known.map(|(_, known, _)| known).filter(|known| known.seeds >= design.seeds).unwrap_or(design);
+            let known = trials::find(db, &design, &scenario)?;
+            design = known.map(|(_, known)| known).filter(|known| known.seeds >= design.seeds).unwrap_or(design);
             super::stored::note_other_versions(db, &design, &scenario)?;
             let mut ours = Trials::load(db, &design, &scenario)?;
             let mut new = Vec::new();

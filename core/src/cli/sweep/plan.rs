@@ -64,7 +64,7 @@ impl Sweep {
     }
 
     pub fn key(&self) -> String {
-        self.design.key(&self.scenario)
+        self.design.identity(&self.scenario)
     }
 
     fn of(mut plan: Plan, folder: &Path, files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {

@@ -46,7 +46,7 @@ pub fn table(db: &Connection) -> Result<String> {
 pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &str) -> Result<()> {
     for (number, mut other, text) in trials::sweeps(db)? {
         let version = std::mem::replace(&mut other.version, design.version.clone());
-        if version != design.version && other.key(&text) == design.key(scenario) {
+        if version != design.version && other.identity(&text) == design.identity(scenario) {
             output::note(output::harmless(&format!(
                 "sweep {number} is the same plan under version {version}. Its trials are kept apart from those of {}",
                 design.version

@@ -51,15 +51,25 @@ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
     query.query_map([], |row| row.try_into())?.map(read).collect()
 }
 
+/// The number and the design of the stored sweep whose trials count for this one.
+pub fn find(db: &Connection, design: &Design, scenario: &str) -> Result<Option<(i64, Design)>> {
+    let identity = design.identity(scenario);
+    let found = sweeps(db)?.into_iter().find(|(_, other, text)| other.identity(text) == identity);
+    Ok(found.map(|(number, design, _)| (number, design)))
+}
+
 impl Trials {
     /// Those that the database has of a sweep, which is entered there with this design.
     pub fn load(db: &mut Connection, design: &Design, scenario: &str) -> Result<Self> {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let into = rows::one(&change, "sweeps", 4)?;
-        let sweep = change.query_row(
-            &format!("INSERT INTO {into} ON CONFLICT (key) DO UPDATE SET design = excluded.design RETURNING sweep"),
-            params![Owner::Sweep.next_number(&change)?, design.key(scenario), serde_json::to_string(design)?, scenario],
-            |row| row.get(0),
+        let sweep = match find(&change, design, scenario)? {
+            Some((number, _)) => number,
+            None => Owner::Sweep.next_number(&change)?,
+        };
+        change.execute(
+            &format!("INSERT INTO {into} ON CONFLICT (sweep) DO UPDATE SET design = excluded.design"),
+            params![sweep, design.key(scenario), serde_json::to_string(design)?, scenario],
         )?;
         change.commit()?;
         Self::read(db, sweep, design)

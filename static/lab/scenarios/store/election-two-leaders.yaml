@@ -1,6 +1,6 @@
 version: 1
 title: A leader that waits to be told
-summary: The same election, but a leader goes on until it hears that its lease has ended. A is cut off and hears nothing, so it still leads when its successor is elected.
+summary: In this election a leader goes on until it hears that its lease has ended. A is cut off and hears nothing, so it still leads when its successor is elected.
 seed: 3
 store:
   control: {raft: {nodes: 3}}

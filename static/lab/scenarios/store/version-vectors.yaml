@@ -1,6 +1,6 @@
 version: 1
 title: Version vectors keep siblings
-summary: The same clients and clocks, with version vectors. Neither A nor B knew of the other's write, so a read returns both, which no register could. C has read both, and its write replaces them. Nothing is lost.
+summary: Two clients write one key at once, and the store keeps version vectors. Neither A nor B knew of the other's write, so a read returns both, which no register could. C has read both, and its write replaces them. Nothing is lost.
 seed: 1
 store:
   quorum: {n: 3, r: 2, w: 2, versions: vectors, ahead: {A: 100ms}}

@@ -1,10 +1,9 @@
 //! The built-in scenarios in the chooser: their groups, and their titles and summaries in Chinese. English stands in the
-//! scenarios themselves, but for the summaries in [`reworded`].
+//! scenarios themselves.
 
 mod batch;
 mod elastic;
 mod resilience;
-mod reworded;
 
 use super::{Lang, Text};
 
@@ -764,9 +763,9 @@ pub fn scenario_title(lang: Lang, key: &str) -> Option<&'static str> {
     if lang == Lang::Zh { line(key).map(|line| line.2) } else { None }
 }
 
-/// Its summary, where the site shows another than the one in its file: in Chinese always.
+/// Its summary, likewise.
 pub fn scenario_summary(lang: Lang, key: &str) -> Option<&'static str> {
-    if lang == Lang::Zh { line(key).map(|line| line.3) } else { reworded::of(key) }
+    if lang == Lang::Zh { line(key).map(|line| line.3) } else { None }
 }
 
 fn line(key: &str) -> Option<&'static Line> {

@@ -77,7 +77,16 @@ impl Design {
             && Scenario::parse(scenario).is_ok_and(|it| it.reserves_cpu())
     }
 
-    /// A hash of all that decides what a trial yields. The number of seeds is not in it: a plan can be given more.
+    /// A hash of all that decides what a trial yields. Neither the number of seeds is in it, nor the scenario's title and summary:
+    /// a plan can be given more of the first, and the others can be corrected.
+    #[doc(hidden)]
+    pub fn identity(&self, scenario: &str) -> String {
+        // `Scenario::to_yaml` writes a text on one line.
+        let is_prose = |line: &str| line.starts_with("title:") || line.starts_with("summary:");
+        self.key(&scenario.split_inclusive('\n').filter(|line| !is_prose(line)).collect::<String>())
+    }
+
+    /// The key under which a sweep is first stored: a hash of the design without its number of seeds, and of the scenario.
     pub fn key(&self, scenario: &str) -> String {
         let all = serde_json::json!([self.version, scenario, self.settings, self.figures, self.first_seed]);
         format!("{:016x}", xxhash_rust::xxh64::xxh64(all.to_string().as_bytes(), 0))
