@@ -237,7 +237,7 @@ impl Import {
             Foreign::Dependencies => Format::Dependencies,
         };
         let imported = self.columns.import(Some(format), &self.file)?;
-        notes::of_run(&imported.ignored, &imported.scenario);
+        notes::of_run(&imported.ignored, imported.scenario.notes());
         let mut out = output::open(self.output.as_deref())?;
         let yaml = imported.scenario.to_yaml();
         if yaml.len() > TEXT_LIMIT {

@@ -85,7 +85,9 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
 }
 
 /// Each line says what has to be true.
-const CLAIMS: [(&str, &str); 9] = [
+const CLAIMS: [(&str, &str); 10] = [
+    ("later keys go in and come out", "const s = new Session({ version: 1, context_switch: 1, nodes: [{}], workload: [{ tasks: [{ work: 2, io_bursts: [{ after: 1, length: 5 }] }, { work: 1 }] }] });
+      return [s.link(), s.scenario(), s.yaml()].every((source) => module.run(source).metrics.makespan === 8)"),
     ("steps lead to and fro", "const s = new Session('convoy-fcfs'); s.seek(5); const print = s.fingerprint; const went = s.step();
       const back = s.stepBack(); return went.length > 0 && went[0].at > 5 && JSON.stringify(went) === JSON.stringify(back) && s.fingerprint === print"),
     ("a moment is the same however it was reached", "const s = new Session('leader-crash'); s.seek('7s'); const print = s.fingerprint; s.run();

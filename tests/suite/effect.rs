@@ -13,7 +13,7 @@ use serde_json::Value;
 use situations::{Book, set};
 use std::num::NonZero;
 use std::thread;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 
 /// What came of a field in one context, from the weakest finding to the strongest.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,7 +42,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
         if let Some(steps) = text.get_mut("script").and_then(Value::as_array_mut) {
             steps.retain(|step| step.as_object().is_some_and(|keys| keys.keys().any(|key| key != "at")));
         }
-        let scenario = match Scenario::parse(&text.to_string()) {
+        let scenario = match RunConfig::parse(&text.to_string()) {
             Ok(scenario) => scenario,
             Err(error) => {
                 finding = finding.max(Finding::Refused(error.to_string()));

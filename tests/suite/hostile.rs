@@ -86,7 +86,7 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
         link::encode(&leader, &[], Time(7), Some(9)),
         link::encode(&own, &[crash(5_000)], Time(20_000), None),
         link::encode(&Scenario { seed: 99, ..leader }, &[crash(1)], Time(20_000), None),
-        Link::of(&branched).encode(),
+        link::RunLink::of(&branched).encode(),
         race.encode(),
     ]
 });

@@ -11,7 +11,7 @@ use js_sys::{Array, Promise, Uint8Array};
 use std::rc::Rc;
 use switchyard::import::table::ColumnMap;
 use switchyard::race::{self, Curves};
-use switchyard::scenario::{Scenario, from_text};
+use switchyard::scenario::{RunConfig, from_text};
 use switchyard_browser::Worker;
 use switchyard_picture::library::{self, OpenError, Opened};
 use switchyard_picture::race::{Choice, settings};
@@ -53,9 +53,10 @@ impl Plan {
     ///
     /// # Errors
     /// What is wrong with the plan, in words.
-    pub fn job(&self, scenario: Scenario, choices: &[Choice]) -> Result<Job, String> {
+    pub fn job(&self, config: RunConfig, choices: &[Choice]) -> Result<Job, String> {
         Ok(Job::Sweep {
-            scenario: Box::new(scenario),
+            scenario: Box::new(config.scenario),
+            additions: config.additions,
             settings: settings(choices),
             rhos: self.loads()?,
             seeds: self.seeds,
@@ -185,10 +186,10 @@ mod tests {
         let scenario = library::builtin(0).unwrap();
         let own = Choice::of(&scenario);
         let plan = Plan { low: 0.2, high: 0.4, points: 2, seeds: 1 };
-        let job = plan.job(scenario.clone(), &[own.clone(), own]).unwrap();
+        let job = plan.job(scenario.clone().into(), &[own.clone(), own]).unwrap();
         let Job::Sweep { settings: asked, .. } = &job else { panic!("no sweep") };
         let asked = asked.clone();
-        let Job::Sweep { scenario: read, settings, rhos, seeds } =
+        let Job::Sweep { scenario: read, settings, rhos, seeds, .. } =
             from_text(&serde_json::to_string(&job).unwrap()).unwrap()
         else {
             panic!("no sweep")

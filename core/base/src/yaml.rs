@@ -15,6 +15,7 @@ pub use error::ReadError;
 
 use crate::hint::short;
 use granit_parser::{Event, Options, Parser, ScalarStyle, Span, StrInput};
+use serde::{Serialize, Serializer};
 use std::borrow::Cow;
 
 /// Where something stands in a text, both counted from 1; 0 for what does not stand in it.
@@ -92,6 +93,21 @@ impl<'a> Node<'a> {
             (here, path) = (next, rest);
         }
         here.mark
+    }
+}
+
+impl Serialize for Node<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match &self.value {
+            Value::Null => serializer.serialize_none(),
+            Value::Bool(value) => serializer.serialize_bool(*value),
+            Value::Unsigned(value) => serializer.serialize_u64(*value),
+            Value::Negative(value) => serializer.serialize_i64(*value),
+            Value::Real(value) => serializer.serialize_f64(*value),
+            Value::Text(text) => serializer.serialize_str(text),
+            Value::List(items) => serializer.collect_seq(items),
+            Value::Map(pairs) => serializer.collect_map(pairs.iter().map(|pair| (&pair.key, &pair.node))),
+        }
     }
 }
 

@@ -5,7 +5,7 @@
 
 use super::{Format, decoded, encoding, format_of, gzip};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
-use switchyard_scenario::{Scenario, ScenarioError, TEXT_LIMIT, VERSION};
+use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, VERSION};
 
 /// How much of a file is read at once, and looked at to find out its format.
 const BLOCK: usize = 1 << 16;
@@ -98,6 +98,12 @@ pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
 /// Whatever is wrong with it, at its place.
 pub fn open_long_scenario(bytes: &[u8], sets: &[(&str, &str)]) -> Result<Scenario, ScenarioError> {
     Scenario::parse_long(&decoded(bytes)?, sets)
+}
+
+/// The same for all that a scenario file can say.
+#[doc(hidden)]
+pub fn open_long_config(bytes: &[u8], sets: &[(&str, &str)]) -> Result<RunConfig, ScenarioError> {
+    RunConfig::parse_long(&decoded(bytes)?, sets)
 }
 
 /// A text in UTF-8, a block of whole lines at a time.

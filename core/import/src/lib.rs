@@ -31,7 +31,7 @@ use switchyard_base::yaml;
 use switchyard_scenario::{Scenario, ScenarioError, TEXT_LIMIT, mended, unfenced};
 use table::{ColumnMap, TableError};
 
-pub use incoming::{Incoming, open_long_scenario};
+pub use incoming::{Incoming, open_long_config, open_long_scenario};
 pub use several::open_several;
 
 // The released name.

@@ -3,6 +3,7 @@
 //! The reader of a text and the maker of a world ask the same question here, so a scenario built in code is held
 //! to the same rules as one from a file. Only the first problem is reported: users fix one at a time.
 
+pub(crate) mod additions;
 mod batch;
 mod compare;
 mod elastic;

@@ -1,7 +1,7 @@
 //! The scenario format: everything that determines a run.
 //!
-//! Scenarios are YAML (JSON is YAML too). These types define the format; `scenario/read.rs` parses it and
-//! `scenario/check.rs` validates it. Quantities are in the scenario's units (seconds, CPU cores), which the world converts
+//! Scenarios are YAML (JSON is YAML too). These types define the format; `read.rs` parses it and
+//! `check.rs` validates it. They cannot grow: new keys go into [`RunConfig`]. Quantities are in the scenario's units (seconds, CPU cores), which the world converts
 //! to integers.
 //!
 //! Doc comments of these types become the JSON Schema's descriptions and the manual's reference of fields. Each names the
@@ -14,6 +14,8 @@ mod batch;
 mod bounds;
 mod check;
 mod compare;
+mod compat;
+mod config;
 #[doc(hidden)]
 pub mod constraints;
 mod disks;
@@ -42,6 +44,7 @@ pub use batch::{Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, Ga
 pub use check::Setting;
 pub use check::{CONTAINERS, DATA_NODES, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
 pub use compare::Compare;
+pub use config::{Additions, IoBurst, RunConfig, SourceAdditions, TaskAdditions};
 pub use disks::Disks;
 pub use elastic::{
     Autoscale, Data, Horizontal, NodeScaling, Pace, PacePolicy, PaceSelect, Pool, Predictive, ScaleMetric, Scheduled,

@@ -10,7 +10,7 @@ mod quantum;
 mod scripts;
 
 use super::steps::StepPath;
-use super::{Input, Policies, Scenario, Step};
+use super::{Additions, Input, Policies, RunConfig, Scenario, Step};
 use serde::Serialize;
 use std::fmt;
 use switchyard_base::clock::Time;
@@ -62,18 +62,26 @@ impl Scenario {
     /// assert_eq!(scenario.notes()[0].path, "nodes.0.taints");
     /// ```
     pub fn notes(&self) -> Vec<Note> {
-        Context::new(self, &self.policies, self.steps()).notes()
+        Context::new(self, &Additions::default(), &self.policies, self.steps()).notes()
+    }
+}
+
+impl RunConfig {
+    /// As [`Scenario::notes`], for all keys.
+    pub fn notes(&self) -> Vec<Note> {
+        Context::new(&self.scenario, &self.additions, &self.scenario.policies, self.scenario.steps()).notes()
     }
 
     /// The same for one moment of a run that took `inputs`: of the policies that steps set, only those in force count.
     #[doc(hidden)]
     pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
-        let mut past: Vec<_> = self.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
+        let scenario = &self.scenario;
+        let mut past: Vec<_> = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
         Step::sort_by_time(&mut past);
-        let mut policies = self.policies.clone();
+        let mut policies = scenario.policies.clone();
         past.iter().for_each(|step| _ = policies.set(&step.input));
-        let others = self.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
-        Context::new(self, &policies, others.chain(self.alarm_steps())).notes()
+        let others = scenario.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
+        Context::new(scenario, &self.additions, &policies, others.chain(scenario.alarm_steps())).notes()
     }
 }
 
@@ -82,6 +90,7 @@ const NO_TASKS: &str = "it applies only to the tasks of workload, and there are 
 /// What the rules know of a run. A fact that begins with `has` is true if it is so at any time.
 struct Context<'a> {
     scenario: &'a Scenario,
+    additions: &'a Additions,
     policies: &'a Policies,
     steps: Vec<(StepPath, &'a Input)>,
     /// Every policy that is ever in force.
@@ -98,7 +107,12 @@ struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    fn new(scenario: &'a Scenario, policies: &'a Policies, steps: impl Iterator<Item = (StepPath, &'a Input)>) -> Self {
+    fn new(
+        scenario: &'a Scenario,
+        additions: &'a Additions,
+        policies: &'a Policies,
+        steps: impl Iterator<Item = (StepPath, &'a Input)>,
+    ) -> Self {
         let steps: Vec<_> = steps.collect();
         let has_step = |is: fn(&Input) -> bool| steps.iter().any(|(_, input)| is(input));
         let has_tasks = !scenario.workload.is_empty() || has_step(|input| matches!(input, Input::Submit(_)));
@@ -107,6 +121,7 @@ impl<'a> Context<'a> {
         let has = |family, is: &dyn Fn(&str) -> bool| uses.iter().any(|used| used.family == family && is(used.key));
         Self {
             scenario,
+            additions,
             policies,
             has_tasks,
             has_clients,

@@ -57,15 +57,14 @@ macro_rules! policies {
                     None => (None, None),
                 };
                 let mut policies = Self { $($field,)+ detect, detector, $($later,)+ };
-                // The released struct can gain no field: the autoscaler's script rides with the predictor.
-                *policies.predict.slot_mut() = autoscaler.and_then(|policy| policy.script().cloned());
+                policies.replace_autoscaler(autoscaler.and_then(|policy| policy.script().cloned()));
                 policies
             }
         }
 
         impl From<Policies> for Written {
             fn from(mut policies: Policies) -> Self {
-                let autoscaler = policies.predict.slot_mut().take().and_then(Policy::scripted);
+                let autoscaler = policies.replace_autoscaler(None).and_then(Policy::scripted);
                 let Policies { $($field,)+ detect, detector, $($later,)+ } = policies;
                 let detect = detector.map(DetectSpec::Policy).or(detect.map(DetectSpec::Timeout));
                 Self { $($field,)+ detect, $($later,)+ autoscaler }
@@ -111,10 +110,7 @@ impl Policies {
             Input::SetQueue(policy) => self.queue = policy,
             Input::SetBalance(policy) => self.balance = policy,
             Input::SetPlace(policy) => self.place = policy,
-            Input::SetPredict(mut policy) => {
-                *policy.slot_mut() = self.predict.slot_mut().take();
-                self.predict = policy;
-            }
+            Input::SetPredict(policy) => self.set_predictor(policy),
             Input::SetDetect(policy) => (self.detect, self.detector) = (None, Some(policy)),
             Input::SetClient(client) => self.client = Some(client),
             Input::SetRetry(policy) => self.retry = Some(policy),
@@ -140,9 +136,9 @@ impl Policies {
 
     /// The inputs that set each of these policies.
     pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
-        let Self { queue, balance, place, mut predict, detector, client, retry, guard, admit, heal, standby, .. } =
-            self.clone();
-        *predict.slot_mut() = None;
+        let mut own = self.clone();
+        own.replace_autoscaler(None);
+        let Self { queue, balance, place, predict, detector, client, retry, guard, admit, heal, standby, .. } = own;
         let always =
             [Input::SetQueue(queue), Input::SetBalance(balance), Input::SetPlace(place), Input::SetPredict(predict)];
         let chosen = [

@@ -4,8 +4,9 @@
 //! and the types are checked ([`Scenario::check`]). Whatever goes wrong on the way has a path, and the tree turns
 //! every path into a line and a column.
 
+use super::config::tree::{ROOT, merge};
 use super::mend::{escaped, mended};
-use super::{Problem, Scenario, Source, VERSION};
+use super::{Additions, Problem, RunConfig, Scenario, Source, VERSION};
 use serde::Deserialize;
 use std::borrow::Cow;
 use std::fmt;
@@ -56,7 +57,7 @@ impl From<ReadError> for ScenarioError {
 }
 
 impl Scenario {
-    /// Reads and checks a scenario in YAML or JSON.
+    /// Reads and checks a scenario in YAML or JSON. It refuses the keys that only [`RunConfig`] has.
     ///
     /// ```
     /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -76,10 +77,7 @@ impl Scenario {
     /// # Errors
     /// As for [`Scenario::parse`], as far as the types can tell.
     pub fn read(text: &str) -> Result<Self, ScenarioError> {
-        let text = mended(text);
-        let root = tree(&text)?;
-        migrate(&root)?;
-        Ok(Self::deserialize(Reader(&root))?)
+        read_with(&mut tree(&mended(text))?, &[], Keys::Released).map(|config| config.scenario)
     }
 
     /// The same as `parse` with some values replaced: pairs of a path such as `nodes.0.count` and a value in YAML.
@@ -87,13 +85,13 @@ impl Scenario {
     /// # Errors
     /// As for [`Scenario::parse`]; errors in an override have a path and no line.
     pub fn parse_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(tree(&mended(text))?, sets)
+        finish(tree(&mended(text))?, sets, Keys::Released).map(|config| config.scenario)
     }
 
     /// The same for a text that may be longer than [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        finish(yaml::parse_long(&mended(text))?, sets)
+        finish(yaml::parse_long(&mended(text))?, sets, Keys::Released).map(|config| config.scenario)
     }
 
     /// This scenario with some values replaced, as in [`Scenario::parse_with`].
@@ -109,31 +107,81 @@ impl Scenario {
     ///
     /// # Errors
     /// As there.
-    pub fn changed(mut self, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        let keeps_tasks = sets.iter().all(|(path, _)| !path.starts_with("workload"));
-        let mut take = |source: &mut Source| if keeps_tasks { std::mem::take(&mut source.tasks) } else { Vec::new() };
-        let tasks: Vec<_> = self.workload.iter_mut().map(&mut take).collect();
-        let json = serde_json::to_string(&self).expect("scenarios have text keys");
-        let json = escaped(&json);
-        let mut root = yaml::parse_own(&json);
-        let changed = read_with(&mut root, sets).and_then(|mut scenario| {
-            if keeps_tasks {
-                scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
-            }
-            scenario
-                .check()
-                .map_err(|Problem { path, message }| ScenarioError { path, ..ScenarioError::whole(message) })?;
-            Ok(scenario)
-        });
-        changed.map_err(|error| ScenarioError { line: 0, column: 0, ..error })
+    pub fn changed(self, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        change(self.into(), sets, Keys::Released).map(|config| config.scenario)
     }
 }
 
-/// From the tree of a text to a scenario that was checked.
-fn finish<'a>(mut root: Node<'a>, sets: &[(&str, &'a str)]) -> Result<Scenario, ScenarioError> {
-    let scenario = read_with(&mut root, sets)?;
-    scenario.check().map_err(|problem| placed(problem, &root, sets))?;
-    Ok(scenario)
+impl RunConfig {
+    /// Reads and checks a scenario file in YAML or JSON.
+    ///
+    /// # Errors
+    /// As for [`Scenario::parse`].
+    pub fn parse(text: &str) -> Result<Self, ScenarioError> {
+        Self::parse_with(text, &[])
+    }
+
+    /// The same with some values replaced.
+    ///
+    /// # Errors
+    /// As for [`Scenario::parse_with`].
+    pub fn parse_with(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        finish(tree(&mended(text))?, sets, Keys::All)
+    }
+
+    /// The same for a text that may be longer than [`TEXT_LIMIT`].
+    #[doc(hidden)]
+    pub fn parse_long(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        finish(yaml::parse_long(&mended(text))?, sets, Keys::All)
+    }
+
+    /// Whether the text has the shape of a scenario file, whatever the checks would say.
+    #[doc(hidden)]
+    pub fn is_readable(text: &str) -> bool {
+        tree(&mended(text)).and_then(|mut root| read_with(&mut root, &[], Keys::All)).is_ok()
+    }
+
+    /// It with some values replaced.
+    ///
+    /// # Errors
+    /// As for [`Scenario::changed`].
+    pub fn changed(self, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        change(self, sets, Keys::All)
+    }
+}
+
+/// The keys that the caller has a place for.
+#[derive(Clone, Copy, PartialEq)]
+enum Keys {
+    Released,
+    All,
+}
+
+fn change(mut config: RunConfig, sets: &[(&str, &str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+    let keeps_tasks = sets.iter().all(|(path, _)| !path.starts_with("workload"));
+    let take = |source: &mut Source| std::mem::take(&mut source.tasks);
+    let kept = keeps_tasks.then(|| {
+        let tasks: Vec<_> = config.scenario.workload.iter_mut().map(take).collect();
+        (tasks, std::mem::take(&mut config.additions.workload))
+    });
+    let json = serde_json::to_string(&config).expect("scenarios have text keys");
+    let json = escaped(&json);
+    let changed = read_with(&mut yaml::parse_own(&json), sets, keys).and_then(|mut config| {
+        if let Some((tasks, additions)) = kept {
+            config.scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
+            config.additions.workload = additions;
+        }
+        config.check().map_err(|Problem { path, message }| ScenarioError { path, ..ScenarioError::whole(message) })?;
+        Ok(config)
+    });
+    changed.map_err(|error| ScenarioError { line: 0, column: 0, ..error })
+}
+
+/// From the tree of a text to a configuration that was checked.
+fn finish<'a>(mut root: Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
+    let config = read_with(&mut root, sets, keys)?;
+    config.check().map_err(|problem| placed(problem, &root, sets))?;
+    Ok(config)
 }
 
 fn placed(Problem { path, message }: Problem, root: &Node, sets: &[(&str, &str)]) -> ScenarioError {
@@ -142,13 +190,27 @@ fn placed(Problem { path, message }: Problem, root: &Node, sets: &[(&str, &str)]
     ScenarioError { line, column, path, message }
 }
 
-/// From the tree to a scenario, with some values replaced.
-fn read_with<'a>(root: &mut Node<'a>, sets: &[(&str, &'a str)]) -> Result<Scenario, ScenarioError> {
+/// From the tree to a configuration, with some values replaced.
+fn read_with<'a>(root: &mut Node<'a>, sets: &[(&str, &'a str)], keys: Keys) -> Result<RunConfig, ScenarioError> {
     for (path, value) in sets {
         set(root, path, value)?;
     }
     migrate(root)?;
-    Ok(Scenario::deserialize(Reader(root))?)
+    let added = ROOT.split(root);
+    let scenario = Scenario::deserialize(Reader(root)).map_err(|error| {
+        let more = ROOT.keys_at(&error.path());
+        error.also_expecting(more)
+    })?;
+    let Some(added) = added else { return Ok(scenario.into()) };
+    if keys == Keys::Released {
+        let Pair { key, key_mark, .. } = ROOT.first(&added).expect("a split takes at least one key");
+        let message = format!("{key} is not supported here: only in runs, races, sweeps and their links");
+        return Err(ReadError::at(*key_mark, message).into());
+    }
+    let additions = Additions::deserialize(Reader(&added))?.trimmed();
+    // Later problems find their lines in the whole tree.
+    merge(root, added);
+    Ok(RunConfig::new(scenario, additions))
 }
 
 /// Reads plain data that has scenarios or parts of them in it, and checks no more than the types do.

@@ -1,7 +1,7 @@
 //! The JSON Schema of scenarios, for editors and other programs: from the types where they say it all, by hand where
 //! the text differs from the type (portions, images, steps).
 
-use super::{EvictionDelay, Image, Input, Portion, Scenario, Step};
+use super::{Additions, EvictionDelay, Image, Input, Portion, RunConfig, Scenario, Step, TaskAdditions};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Value, json};
 use std::borrow::Cow;
@@ -10,11 +10,31 @@ use switchyard_base::clock::{Duration, Time};
 /// The schema of a whole scenario, as of this version of the program.
 pub fn schema() -> Value {
     let mut schema =
-        schemars::generate::SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<Scenario>();
+        schemars::generate::SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<RunConfig>();
     schema.insert("title".to_owned(), json!("Switchyard scenario"));
     let version = schema.pointer_mut("/properties/version").expect("a scenario has a version");
     *version = json!({"description": "Format version, always 1.", "const": super::VERSION});
     schema.to_value()
+}
+
+impl JsonSchema for RunConfig {
+    fn schema_name() -> Cow<'static, str> {
+        Scenario::schema_name()
+    }
+
+    /// The released types, each with the properties of its additions.
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let mut whole = Scenario::json_schema(generator);
+        add_properties(whole.get_mut("properties"), &Additions::json_schema(generator));
+        let of_task = TaskAdditions::json_schema(generator);
+        add_properties(generator.definitions_mut()["TaskSpec"].get_mut("properties"), &of_task);
+        whole
+    }
+}
+
+fn add_properties(properties: Option<&mut Value>, more: &Schema) {
+    let properties = properties.and_then(Value::as_object_mut).expect("a struct has properties");
+    properties.extend(more.get("properties").and_then(Value::as_object).cloned().unwrap_or_default());
 }
 
 impl JsonSchema for Portion {

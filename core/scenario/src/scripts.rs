@@ -13,7 +13,7 @@ impl Policies {
             Role::Balance => self.balance.script(),
             Role::Place => self.place.script(),
             Role::Retry => self.retry.as_ref()?.script(),
-            _ => self.predict.slot(),
+            _ => self.autoscaler(),
         }
     }
 
@@ -32,7 +32,7 @@ impl Policies {
             Role::Balance => (self.balance, self.place) = (scripted(script), Self::default().place),
             Role::Place => (self.place, self.binding) = (scripted(script), Binding::Late),
             Role::Retry => self.retry = Some(scripted(script)),
-            _ => *self.predict.slot_mut() = Some(script),
+            _ => drop(self.replace_autoscaler(Some(script))),
         }
     }
 }

@@ -19,7 +19,7 @@ use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Policies, Problem, Scenario, Step, TEXT_LIMIT, from_text};
+use switchyard_scenario::{Additions, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text};
 
 /// The format's version, as links spell it ...
 const FORMAT: &str = "v2";
@@ -32,7 +32,7 @@ const VIEW_MAX: (usize, usize) = (16, 64);
 /// The most paths that one lane sets: each has the scenario read anew.
 const SETS_MAX: usize = 32;
 
-/// What a link carries.
+/// What a link of version 0.1.0 carries; [`RunLink`] has the rest.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     /// The scenario.
@@ -93,10 +93,7 @@ impl Link {
     /// # Errors
     /// The first thing that is wrong with the scenario.
     pub fn open(self) -> Result<(Session, Option<Departure>), Problem> {
-        let session = Session::with_tree(self.scenario, self.tree, self.at)?;
-        let same = self.fingerprint.is_none_or(|hash| hash == session.fingerprint().value());
-        let departure = (!same).then(|| session.departure(&self.marks));
-        Ok((session, departure))
+        RunLink::from(self).open()
     }
 
     /// Whether a script decides in any of its branches or lanes.
@@ -109,9 +106,71 @@ impl Link {
 
     /// The link's text, without `#`.
     pub fn encode(&self) -> String {
-        let json = serde_json::to_vec(&Packed::of(self)).expect("scenarios have text keys and finite numbers");
-        let text = pack(&json);
-        format!("{FORMAT}.{}.{text}", text.len())
+        Packed::of(self).text()
+    }
+}
+
+/// All that a link carries.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct RunLink {
+    /// The scenario, and what was done and shown.
+    pub link: Link,
+    /// The later keys of the scenario.
+    pub additions: Additions,
+}
+
+impl From<Link> for RunLink {
+    fn from(link: Link) -> Self {
+        Self { link, additions: Additions::default() }
+    }
+}
+
+impl RunLink {
+    /// A link to the start of a run.
+    pub fn to(config: RunConfig) -> Self {
+        Self { link: Link::to(config.scenario), additions: config.additions }
+    }
+
+    /// As [`Link::of`].
+    pub fn of(session: &Session) -> Self {
+        Self { link: Link::of(session), additions: session.config().additions.clone() }
+    }
+
+    /// A link to the present branch of a session alone, at a moment with its fingerprint.
+    pub fn of_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
+        let Self { link, additions } = Self::to(session.config().clone());
+        Self { link: Link { tree: Tree::lone(session.inputs().to_vec()), at, fingerprint, ..link }, additions }
+    }
+
+    /// The configuration, with the inputs of the present branch at the end of its script.
+    pub fn to_config(&self) -> RunConfig {
+        played(&self.link.scenario, &self.additions, self.link.inputs())
+    }
+
+    /// As [`Link::open`].
+    ///
+    /// # Errors
+    /// As there.
+    pub fn open(self) -> Result<(Session, Option<Departure>), Problem> {
+        let Link { scenario, tree, at, fingerprint, marks, .. } = self.link;
+        let session = Session::from_config_and_tree(RunConfig::new(scenario, self.additions), tree, at)?;
+        let same = fingerprint.is_none_or(|hash| hash == session.fingerprint().value());
+        let departure = (!same).then(|| session.departure(&marks));
+        Ok((session, departure))
+    }
+
+    /// The link's text, without `#`.
+    pub fn encode(&self) -> String {
+        Packed { additions: self.additions.clone(), ..Packed::of(&self.link) }.text()
+    }
+
+    /// Reads a link: its text with or without `#`, or a whole address.
+    ///
+    /// # Errors
+    /// As for [`decode`].
+    pub fn decode(text: &str) -> Result<Self, LinkError> {
+        read(text)
     }
 }
 
@@ -136,6 +195,8 @@ struct Packed {
     builtin: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     scenario: Option<Scenario>,
+    #[serde(skip_serializing_if = "Additions::is_empty")]
+    additions: Additions,
     /// In format 1 only: what was done in the one branch that its links had.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     inputs: Vec<Step>,
@@ -199,6 +260,7 @@ impl Packed {
             engine: link.engine.clone(),
             scenario: builtin.is_none().then(|| link.scenario.clone()),
             builtin: builtin.map(str::to_owned),
+            additions: Additions::default(),
             inputs: Vec::new(),
             branches: link.tree.branches.iter().filter(|_| !bare).map(branch).collect(),
             branch: link.tree.present,
@@ -210,6 +272,11 @@ impl Packed {
             lane_sets: link.lane_sets.clone(),
             view: link.view.clone(),
         }
+    }
+
+    fn text(&self) -> String {
+        let text = pack(&serde_json::to_vec(self).expect("scenarios have text keys and finite numbers"));
+        format!("{FORMAT}.{}.{text}", text.len())
     }
 
     /// The same in the present format.
@@ -285,8 +352,17 @@ pub fn is_link(text: &str) -> bool {
 /// Reads a link: its text with or without `#`, or a whole address.
 ///
 /// # Errors
-/// Why the link cannot be followed: cut, changed, of another version, or with a scenario that does not run.
+/// Why the link cannot be followed: cut, changed, of another version, or with a scenario that does not run. It refuses
+/// a link that only [`RunLink::decode`] can hold.
 pub fn decode(text: &str) -> Result<Link, LinkError> {
+    let RunLink { link, additions } = read(text)?;
+    match additions.is_empty() {
+        true => Ok(link),
+        false => Err(LinkError("the link's scenario has keys that are not supported here".to_owned())),
+    }
+}
+
+fn read(text: &str) -> Result<RunLink, LinkError> {
     let fail = |message: String| Err(LinkError(message));
     if text.len() > LINK_LIMIT {
         return fail(format!("the link has more than {LINK_LIMIT} characters"));
@@ -312,9 +388,11 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
         },
         (None, None) => return fail("there is no scenario in the link".to_owned()),
     };
-    scenario.check().map_err(wrong)?;
+    let config = RunConfig::new(scenario, packed.additions);
+    config.check().map_err(wrong)?;
+    let RunConfig { scenario, additions, .. } = config;
     for branch in tree.branches.iter().filter(|branch| !branch.inputs.is_empty()) {
-        check(&scenario, &branch.inputs)?;
+        played(&scenario, &additions, &branch.inputs).check().map_err(wrong)?;
     }
     let fingerprint = match packed.fingerprint.map(|hex| u64::from_str_radix(&hex, 16)) {
         None => None,
@@ -332,7 +410,7 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
     if packed.view.len() > words || long {
         return Err(wrong(format!("view: there are at most {words} words of {length} bytes")));
     }
-    Ok(Link {
+    let link = Link {
         scenario,
         tree,
         at: packed.at,
@@ -342,7 +420,8 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
         lane_sets: packed.lane_sets,
         view: packed.view,
         engine: packed.engine,
-    })
+    };
+    Ok(RunLink { link, additions })
 }
 
 /// The format that a fragment names, if it is one that is read, and what follows.
@@ -389,9 +468,8 @@ pub fn unpack(payload: &str) -> Result<String, TINFLStatus> {
     String::from_utf8(json).map_err(|_| TINFLStatus::Failed)
 }
 
-/// Whether these inputs fit the scenario.
-fn check(scenario: &Scenario, inputs: &[Step]) -> Result<(), LinkError> {
+fn played(scenario: &Scenario, additions: &Additions, inputs: &[Step]) -> RunConfig {
     let mut played = scenario.clone();
     played.script.extend_from_slice(inputs);
-    played.check().map_err(wrong)
+    RunConfig::new(played, additions.clone())
 }

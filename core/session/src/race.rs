@@ -31,15 +31,15 @@ pub use figure::{Better, FIGURES, Figure, Unit, best};
 pub use frontier::{frontier, frontier_without};
 pub use load::{at_load, load};
 pub use setting::{
-    Axis, LANES, Lane, Refused, SEEDS, Setting, axis, full_path, lanes, of_link, of_policies, of_protocols, product,
-    setting,
+    Axis, LANES, Lane, LaneConfig, Refused, SEEDS, Setting, axis, full_path, lane_configs, lanes, of_link, of_policies,
+    of_protocols, product, setting,
 };
 pub use sweep::{Cell, Crossing, Curves, MEASURES, Measure, POINTS, Point, Sweep, loads, loads_between};
 pub use table::{FirstDifference, Paired, Row, Table};
 pub use work::{Work, shortfalls};
 
 use heat::{Heat, Outcome};
-use switchyard_scenario::Scenario;
+use switchyard_scenario::{RunConfig, Scenario};
 #[cfg(doc)]
 use switchyard_world::world::World;
 
@@ -70,7 +70,7 @@ const STEPS: u64 = 20_000;
 /// assert_eq!(turnaround, [27.0, 13.0]);
 /// ```
 pub struct Race {
-    lanes: Vec<Lane>,
+    lanes: Vec<LaneConfig>,
     seeds: u32,
     /// What came of the seeds that are done.
     outcomes: Vec<Outcome>,
@@ -84,9 +84,17 @@ impl Race {
     /// # Errors
     /// The first thing that is wrong: with the number of lanes or seeds, or with a lane, by its name and path.
     pub fn new(base: &Scenario, settings: &[Setting], seeds: u32) -> Result<Self, Refused> {
+        Self::from_config(&base.clone().into(), settings, seeds)
+    }
+
+    /// The same for all that a scenario file can say.
+    ///
+    /// # Errors
+    /// As for [`Race::new`].
+    pub fn from_config(base: &RunConfig, settings: &[Setting], seeds: u32) -> Result<Self, Refused> {
         setting::check_seeds(seeds)?;
-        let lanes = lanes(base, settings)?;
-        let heat = Some(Heat::new(&lanes, lanes[0].scenario.seed)?);
+        let lanes = lane_configs(base, settings)?;
+        let heat = Some(Heat::new(&lanes, lanes[0].config.scenario.seed)?);
         Ok(Self { lanes, seeds, outcomes: Vec::new(), heat })
     }
 
@@ -102,7 +110,7 @@ impl Race {
         self.outcomes.push(heat.outcome(&self.lanes));
         let done = self.outcomes.len() as u32;
         self.heat = match done < self.seeds {
-            true => Some(Heat::new(&self.lanes, self.lanes[0].scenario.seed.wrapping_add(done.into()))?),
+            true => Some(Heat::new(&self.lanes, self.lanes[0].config.scenario.seed.wrapping_add(done.into()))?),
             false => None,
         };
         Ok(self.heat.is_none())
@@ -115,7 +123,7 @@ impl Race {
     /// As for [`Race::advance`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fn finish(self, tell: &(dyn Fn(f64) + Sync)) -> Result<Table, Refused> {
-        let (lanes, first) = (&self.lanes, self.lanes[0].scenario.seed);
+        let (lanes, first) = (&self.lanes, self.lanes[0].config.scenario.seed);
         let heat = |place: usize, tell: &dyn Fn(f64)| {
             let mut heat = Heat::new(lanes, first.wrapping_add(place as u64))?;
             while !heat.advance(lanes, STEPS)? {

@@ -37,7 +37,7 @@ use history::History;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId};
-use switchyard_scenario::{Input, Problem, Scenario, Step};
+use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::{Event, EventKind, Fingerprint, Trace};
 use switchyard_world::view::{FunnelView, Span, TaskDetail, VertexProgress, VertexView, View};
 
@@ -46,7 +46,7 @@ pub const EVENTS_MAX: usize = 200_000;
 
 /// A run of a scenario with its past and its branches.
 pub struct Session {
-    scenario: Rc<Scenario>,
+    config: Rc<RunConfig>,
     /// The number of the scenario: another one for each that was put in its place.
     run: u32,
     branches: Vec<Branch>,
@@ -96,10 +96,26 @@ impl Session {
     /// # Errors
     /// As for [`Session::new`].
     pub fn keeping(scenario: Scenario, events: usize) -> Result<Self, Problem> {
-        let moment = Moment::start(&scenario)?;
+        Self::from_config_keeping(scenario.into(), events)
+    }
+
+    /// A session at the start of all that a scenario file can say.
+    ///
+    /// # Errors
+    /// As for [`Session::new`].
+    pub fn from_config(config: RunConfig) -> Result<Self, Problem> {
+        Self::from_config_keeping(config, EVENTS_MAX)
+    }
+
+    /// The same, with the bound of [`Session::keeping`].
+    ///
+    /// # Errors
+    /// As for [`Session::new`].
+    pub fn from_config_keeping(config: RunConfig, events: usize) -> Result<Self, Problem> {
+        let moment = Moment::start(&config)?;
         let first = Branch::new(BranchId(0), 0, moment.clone(), events);
         Ok(Self {
-            scenario: Rc::new(scenario),
+            config: Rc::new(config),
             run: 0,
             branches: vec![first],
             next: Numbers { branch: 1, edition: 0, run: 1 },
@@ -284,17 +300,27 @@ impl Session {
         &self.branches[self.current].inputs
     }
 
-    /// The scenario with everything done in this branch written into its script.
+    /// The configuration with everything done in this branch written into its script.
+    pub fn to_config(&self) -> RunConfig {
+        self.config.with_scenario(self.to_scenario())
+    }
+
+    /// The same without the additions.
     pub fn to_scenario(&self) -> Scenario {
-        let mut scenario = Scenario::clone(&self.scenario);
+        let mut scenario = self.scenario().clone();
         scenario.script.extend(self.inputs().iter().cloned());
         Step::sort_by_time(&mut scenario.script);
         scenario
     }
 
-    /// The scenario as it was given.
+    /// The configuration as it was given.
+    pub fn config(&self) -> &RunConfig {
+        &self.config
+    }
+
+    /// The same without the additions.
     pub fn scenario(&self) -> &Scenario {
-        &self.scenario
+        &self.config.scenario
     }
 
     /// The number of the scenario: it changes when another one is put in its place, and back when that is undone.

@@ -1,6 +1,6 @@
 //! The world that a session or an exercise starts with.
 
-use switchyard_scenario::{Problem, Scenario};
+use switchyard_scenario::{Problem, RunConfig, Scenario};
 use switchyard_world::world::World;
 
 #[cfg(test)]
@@ -10,7 +10,12 @@ std::thread_local! {
     pub(crate) static OTHER_CHANCE: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 
-/// [`World::new`], unless a test has chosen another chance.
+/// [`World::from_config`], unless a test has chosen another chance.
+pub(crate) fn world_of_config(config: &RunConfig) -> Result<World, Problem> {
+    config.as_scenario().map_or_else(|| World::from_config(config), world)
+}
+
+/// The same for the scenario of an exercise.
 pub(crate) fn world(scenario: &Scenario) -> Result<World, Problem> {
     #[cfg(test)]
     if let chance @ 1.. = OTHER_CHANCE.get() {

@@ -19,7 +19,7 @@ use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
-use switchyard_scenario::{Io, Scenario, Source, TaskSpec};
+use switchyard_scenario::{Io, RunConfig, Scenario, Source, TaskSpec};
 use switchyard_world::world::World;
 use weights::{Weight, read_weights};
 
@@ -116,7 +116,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         "processor_sharing" => Kind::Shared,
         _ => Kind::Plain,
     };
-    run(case, &scenario, context_switch, &mut chart)?;
+    run(case, scenario, context_switch, &mut chart)?;
     let telling = AnswerFormat { weighted: policy.key() == "wspt", levels, scale: scale as f64 };
     Ok(match policy.key() {
         "lottery" => timeshare::lottery_answer(&jobs, &order, &chart),
@@ -124,9 +124,10 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     })
 }
 
-fn run(case: &JsonInput, scenario: &Scenario, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
-    let mut world = World::new(scenario).map_err(|problem| case.problem(problem.to_string()))?;
-    world.set_context_switch(context_switch);
+fn run(case: &JsonInput, scenario: Scenario, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
+    let mut config = RunConfig::from(scenario);
+    config.additions.context_switch = context_switch;
+    let mut world = World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
     match world.run_some(Time::NEVER, STEPS_MAX, chart) {
         true => Ok(()),
         false => Err(case.problem(format!("this takes more than {STEPS_MAX} steps to simulate"))),

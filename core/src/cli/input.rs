@@ -18,9 +18,9 @@ use std::sync::OnceLock;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::import::{self, Format, Imported, Incoming};
-use switchyard::link::{self, Link};
+use switchyard::link::{self, RunLink};
 use switchyard::race;
-use switchyard::scenario::{Scenario, TEXT_LIMIT};
+use switchyard::scenario::{RunConfig, TEXT_LIMIT};
 
 /// What errors call a file.
 pub fn name(file: &str) -> String {
@@ -162,7 +162,7 @@ impl Overrides {
 
 /// A scenario to run, and what its source says of the run.
 pub struct LoadedScenario {
-    pub scenario: Scenario,
+    pub config: RunConfig,
     /// What of the file is not in the scenario.
     pub notes: Vec<String>,
     /// When it was shared in a link with the fingerprint that the run had.
@@ -176,21 +176,21 @@ pub struct Shared {
     /// The moment, and the fingerprint that the run had there.
     pub at: Time,
     pub hash: u64,
-    pub link: Link,
+    pub link: RunLink,
 }
 
 impl LoadedScenario {
-    fn of(scenario: Scenario) -> Self {
-        Self { scenario, notes: Vec::new(), shared: None, lanes: Vec::new() }
+    fn of(config: RunConfig) -> Self {
+        Self { config, notes: Vec::new(), shared: None, lanes: Vec::new() }
     }
 
-    fn parsed(scenario: Scenario) -> Self {
-        memory::allow_tasks(&scenario);
-        Self::of(scenario)
+    fn parsed(config: RunConfig) -> Self {
+        memory::allow_tasks(&config.scenario);
+        Self::of(config)
     }
 
     fn imported(Imported { scenario, ignored }: Imported, sets: &[(&str, &str)]) -> Result<Self> {
-        Ok(Self { notes: ignored, ..Self::of(with_sets(scenario, sets)?) })
+        Ok(Self { notes: ignored, ..Self::of(with_sets(scenario.into(), sets)?) })
     }
 }
 
@@ -203,8 +203,7 @@ fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     let builtin = builtin::SCENARIOS.iter().find(|(key, _)| *key == source);
     // Keys such as `playground` are common names of folders, which are still reached as `./playground`.
     if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists() || several::is_folder(source)) {
-        let scenario = Scenario::parse_with(text, sets).with_context(|| source.to_owned())?;
-        return Ok(LoadedScenario::of(scenario));
+        return Ok(LoadedScenario::of(RunConfig::parse_with(text, sets).with_context(|| source.to_owned())?));
     }
     if source != "-" && !Path::new(source).exists() {
         let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
@@ -228,7 +227,7 @@ fn file(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
         None => whole(source, incoming)?,
     };
     if bytes.len() > TEXT_LIMIT {
-        return Ok(LoadedScenario::parsed(import::open_long_scenario(&bytes, sets).with_context(|| name(source))?));
+        return Ok(LoadedScenario::parsed(import::open_long_config(&bytes, sets).with_context(|| name(source))?));
     }
     let text = import::text(&bytes).with_context(|| name(source))?;
     if link::is_link(text.trim()) {
@@ -237,8 +236,7 @@ fn file(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
     }
     if import::format_of(called, &text) == Some(Format::Scenario) {
         // Read with the overrides, so that errors in it keep their lines.
-        let scenario = Scenario::parse_with(&text, sets).with_context(|| name(source))?;
-        return Ok(LoadedScenario::parsed(scenario));
+        return Ok(LoadedScenario::parsed(RunConfig::parse_with(&text, sets).with_context(|| name(source))?));
     }
     let imported =
         import::open_beside(None, source, &bytes, &|path| beside(source, path)).with_context(|| name(source))?;
@@ -256,11 +254,10 @@ fn folder(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
 
 /// The run of a link, its inputs written into the script.
 fn shared(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
-    let link = link::decode(source)?;
+    let whole = RunLink::decode(source)?;
+    let link = &whole.link;
     let shared =
-        link.fingerprint.filter(|_| sets.is_empty()).map(|hash| Shared { at: link.at, hash, link: link.clone() });
-    let mut scenario = link.scenario.clone();
-    scenario.script.extend_from_slice(link.inputs());
+        link.fingerprint.filter(|_| sets.is_empty()).map(|hash| Shared { at: link.at, hash, link: whole.clone() });
     let mine = env!("CARGO_PKG_VERSION");
     let notes = match link.engine == mine {
         true => Vec::new(),
@@ -269,16 +266,16 @@ fn shared(source: &str, sets: &[(&str, &str)]) -> Result<LoadedScenario> {
         }
     };
     Ok(LoadedScenario {
-        scenario: with_sets(scenario, sets)?,
+        config: with_sets(whole.to_config(), sets)?,
         notes,
         shared,
         lanes: race::of_link(&link.lanes, &link.lane_sets),
     })
 }
 
-fn with_sets(scenario: Scenario, sets: &[(&str, &str)]) -> Result<Scenario> {
+fn with_sets(config: RunConfig, sets: &[(&str, &str)]) -> Result<RunConfig> {
     match sets.is_empty() {
-        true => Ok(scenario),
-        false => Ok(scenario.changed(sets)?),
+        true => Ok(config),
+        false => Ok(config.changed(sets)?),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::output;
 use serde::Serialize;
-use switchyard::scenario::{Note, Scenario};
+use switchyard::scenario::{Note, RunConfig};
 
 /// A note of a race or a sweep.
 #[derive(Serialize)]
@@ -22,15 +22,15 @@ pub struct WithNotes<'a, T> {
 }
 
 /// Tells what of the input is not in the scenario, then what of the scenario has no effect.
-pub fn of_run(input: &[String], scenario: &Scenario) -> Vec<Note> {
-    let notes: Vec<_> = of_input(input).chain(scenario.notes()).collect();
+pub fn of_run(input: &[String], of_scenario: Vec<Note>) -> Vec<Note> {
+    let notes: Vec<_> = of_input(input).chain(of_scenario).collect();
     notes.iter().for_each(output::note);
     notes
 }
 
 /// The same for named variants of a scenario. A note that all of them have is told once.
-pub fn of_lanes<'a>(input: &[String], lanes: impl Iterator<Item = (&'a String, &'a Scenario)>) -> Vec<LaneNote> {
-    let lanes: Vec<_> = lanes.map(|(name, scenario)| (name, scenario.notes())).collect();
+pub fn of_lanes<'a>(input: &[String], lanes: impl Iterator<Item = (&'a String, &'a RunConfig)>) -> Vec<LaneNote> {
+    let lanes: Vec<_> = lanes.map(|(name, config)| (name, config.notes())).collect();
     let mut common = lanes.first().map(|(_, notes)| notes.clone()).unwrap_or_default();
     common.retain(|note| lanes.iter().all(|(_, notes)| notes.contains(note)));
     let mut all: Vec<_> = of_input(input).chain(common.clone()).map(|note| LaneNote { lane: None, note }).collect();

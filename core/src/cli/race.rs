@@ -69,7 +69,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
     let mut found = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
-    let scenario = found.scenario;
+    let (config, scenario) = (&found.config, &found.config.scenario);
     let name = || input::name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     // Only the user's own flags name files: the lanes of a link or a scenario may come from anyone.
@@ -84,46 +84,46 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         settings = scenario.lanes.iter().enumerate().map(lane).collect::<Result<_>>()?;
     }
     if settings.is_empty() {
-        settings = race::of_protocols(&scenario);
+        settings = race::of_protocols(scenario);
     }
     if settings.is_empty() {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::Cli::command().error(ErrorKind::MissingRequiredArgument, message).exit();
     }
-    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&scenario)).with_columns(&options.columns);
-    let lanes = race::lanes(&scenario, &settings).with_context(name)?;
-    let scenarios = lanes.iter().map(|lane| &lane.scenario);
+    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(scenario)).with_columns(&options.columns);
+    let lanes = race::lane_configs(config, &settings).with_context(name)?;
+    let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
     found.notes.extend(scripts::replaced(&options.overrides.scripts, scenarios.clone()));
     found.notes.extend(scripts::silenced(scenarios).filter(|_| options.sweep.is_some()));
-    let notes = notes::of_lanes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.scenario)));
+    let notes = notes::of_lanes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.config)));
     let mut out;
     match &options.sweep {
         None => {
-            if backlog::check_offered(&scenario).is_err() {
+            if backlog::check_offered(scenario).is_err() {
                 // The lanes may shed the load that the scenario does not.
-                lanes.iter().try_for_each(|lane| backlog::check_offered(&lane.scenario)).with_context(name)?;
+                lanes.iter().try_for_each(|lane| backlog::check_offered(&lane.config.scenario)).with_context(name)?;
             }
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
             drop(lanes); // each has a copy of the tasks
-            let race = Race::new(&scenario, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
+            let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
             let table = watched(|tell| race.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => writeln!(out, "{}\n{made_by}", export::race::text(&scenario, &table))?,
+                Format::Text => writeln!(out, "{}\n{made_by}", export::race::text(scenario, &table))?,
                 Format::Csv => export::race::csv(&table, made_by.in_csv(&mut out)?)?,
-                Format::Json => print(&mut out, export::race::json(&scenario, &table), &notes, &made_by)?,
+                Format::Json => print(&mut out, export::race::json(scenario, &table), &notes, &made_by)?,
             }
         }
         Some(Loads(rhos)) => {
             drop(lanes);
-            let sweep = Sweep::new(&scenario, &settings, rhos.clone(), options.seeds.unwrap_or(5));
+            let sweep = Sweep::from_config(config, &settings, rhos.clone(), options.seeds.unwrap_or(5));
             let sweep = sweep.with_context(name)?;
             let curves = watched(|tell| sweep.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => writeln!(out, "{}\n{made_by}", export::sweep::text(&scenario, &curves))?,
+                Format::Text => writeln!(out, "{}\n{made_by}", export::sweep::text(scenario, &curves))?,
                 Format::Csv => export::sweep::csv(&curves, made_by.in_csv(&mut out)?)?,
-                Format::Json => print(&mut out, export::sweep::json(&scenario, &curves), &notes, &made_by)?,
+                Format::Json => print(&mut out, export::sweep::json(scenario, &curves), &notes, &made_by)?,
             }
         }
     }

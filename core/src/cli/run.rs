@@ -24,6 +24,7 @@ use switchyard::export::shiviz::Clocks;
 use switchyard::export::tasks::Table;
 use switchyard::export::{Report, alert_rules, invariant_name, metrics, summary};
 use switchyard::predicate::{Predicate, released_name};
+use switchyard::scenario::RunConfig;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
@@ -114,31 +115,32 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return experiment(options, source);
     }
     let mut found = options.columns.scenario_of_all(&options.sources, &options.overrides.pairs())?;
-    found.notes.extend(scripts::replaced(&options.overrides.scripts, std::iter::once(&found.scenario)));
-    let notes = notes::of_run(&found.notes, &found.scenario);
-    let world = World::new(&found.scenario).with_context(|| input::name(source))?;
+    found.notes.extend(scripts::replaced(&options.overrides.scripts, std::iter::once(&found.config.scenario)));
+    let notes = notes::of_run(&found.notes, found.config.notes());
+    let world = World::from_config(&found.config).with_context(|| input::name(source))?;
     if options.stop_when.is_none() {
-        super::backlog::check_offered(&found.scenario).with_context(|| input::name(source))?;
+        super::backlog::check_offered(&found.config.scenario).with_context(|| input::name(source))?;
     }
     let progress = match world.until() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
     };
-    let stop = options.stop_when.as_deref().map(|text| sentence(text, &found.scenario)).transpose()?;
+    let stop = options.stop_when.as_deref().map(|text| sentence(text, &found.config.scenario)).transpose()?;
     let mut out = output::open(options.output.as_deref())?;
-    let watch = Watch::new(&options.watching, &found.scenario, source, &world)?;
-    let keeper = options.keeper(source, &found.scenario)?;
-    found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
-    let made_by = MadeBy::new(source, &options.overrides, Some(&found.scenario)).with_columns(&options.columns);
+    let watch = Watch::new(&options.watching, &found.config.scenario, source, &world)?;
+    let store_writer = options.store_writer(source, &found.config)?;
+    found.config.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
+    let made_by = MadeBy::new(source, &options.overrides, Some(&found.config.scenario)).with_columns(&options.columns);
     let fingerprint = Fingerprint::default();
-    let has_mistake = found.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
-    let is_only_output = found.scenario.expect.is_empty() && options.has_only_output() && !has_mistake;
+    let has_mistake = found.config.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
+    let is_only_output = found.config.scenario.expect.is_empty() && options.has_only_output() && !has_mistake;
     let shared = found.shared;
-    let mut run = Run { world, fingerprint, progress, shared, stop, stopped: false, is_only_output, keeper, watch };
+    let mut run =
+        Run { world, fingerprint, progress, shared, stop, stopped: false, is_only_output, store_writer, watch };
     match options.format {
         Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.finish(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
-            out.write_all(alert_rules::text(&found.scenario.alarms).as_bytes())?;
+            out.write_all(alert_rules::text(&found.config.scenario.alarms).as_bytes())?;
             writeln!(out, "# {made_by}")?;
             out.flush()?;
             return Ok(ExitCode::SUCCESS);
@@ -155,7 +157,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 Ok(())
             })?;
             let epoch = options.watching.epoch(run.world.now());
-            traces.write((&found.scenario, &run.world, run.fingerprint), epoch, &mut out)?;
+            traces.write((&found.config.scenario, &run.world, run.fingerprint), epoch, &mut out)?;
         }
         Format::Ndjson => {
             let mut lines = Lines::new(made_by.in_ndjson(&mut out)?);
@@ -200,14 +202,14 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     run.world.skipped_steps().iter().for_each(output::note);
     let notes = run.world.notes_after(notes);
     let view = run.world.view();
-    let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
+    let report = Report::new(&found.config.scenario, &view, &run.world, run.fingerprint);
     let undone = run.world.progress();
-    let text = || format!("{}{made_by}\n", summary::with_progress(&found.scenario, &view, &report, &undone));
+    let text = || format!("{}{made_by}\n", summary::with_progress(&found.config.scenario, &view, &report, &undone));
     let json =
         || Document::new(&report, &view, &made_by.0, run.stopped).with_progress(&undone).with_notes(&notes).text();
-    if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
+    if let Some((store_writer, file)) = run.store_writer.take().zip(options.store.as_ref()) {
         let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
-        let number = keeper.finish(&run.world, run.fingerprint, &end)?;
+        let number = store_writer.finish(&run.world, run.fingerprint, &end)?;
         output::eprint_line(format_args!("stored as run {number} of {}", file.display()));
     }
     match options.format {
@@ -248,13 +250,14 @@ impl Options {
         self.store.is_none() && self.watching.metrics.is_none() && self.stop_when.is_none()
     }
 
-    fn keeper(&self, source: &str, scenario: &Scenario) -> Result<Option<StoreWriter>> {
+    fn store_writer(&self, source: &str, config: &RunConfig) -> Result<Option<StoreWriter>> {
         let Some(file) = &self.store else { return Ok(None) };
         ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could save");
         let is_same = |other: &PathBuf| output::is_same(other, file);
         ensure!(!self.output.as_ref().is_some_and(is_same), "--output would replace the database of --store");
         let overrides = &self.overrides.pairs();
-        StoreWriter::begin(file, &Origin { source, overrides, scenario, all_events: self.all_events }).map(Some)
+        let origin = Origin { source, overrides, scenario: &config.scenario, all_events: self.all_events };
+        StoreWriter::begin(file, &origin, &config.additions).map(Some)
     }
 }
 

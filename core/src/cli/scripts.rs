@@ -3,7 +3,7 @@
 use super::{input, output};
 use anyhow::{Context as _, Result};
 use switchyard::clock::Time;
-use switchyard::race::{Lane, Setting};
+use switchyard::race::{LaneConfig, Setting};
 use switchyard::scenario::Scenario;
 use switchyard::script::{Printed, Role, Script, sliders};
 use switchyard::world::World;
@@ -100,9 +100,9 @@ pub fn show_output(world: &World, lane: Option<&str>) {
 }
 
 /// The same for the first seed of each lane. A race keeps no worlds, so a lane that may print is run once more.
-pub fn show_output_of_lanes(lanes: &[Lane]) -> Result<()> {
-    for lane in lanes.iter().filter(|lane| may_print(&lane.scenario)) {
-        let mut world = World::new(&lane.scenario)?;
+pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
+    for lane in lanes.iter().filter(|lane| may_print(&lane.config.scenario)) {
+        let mut world = World::from_config(&lane.config)?;
         while !world.is_script_output_cut() && !world.run_some(Time::NEVER, STEPS, &mut ()) {}
         show_output(&world, Some(&lane.setting.name));
     }

@@ -7,6 +7,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod additions;
 mod check_cli;
 mod cli;
 mod cluster_cli;

@@ -28,6 +28,7 @@ const SAMPLES: u32 = 60;
 
 /// The folders of all releases, the latest last.
 fn releases() -> Vec<PathBuf> {
+    switchyard::script::install();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
     let entries = fs::read_dir(folder).expect("there are releases").map(|entry| entry.expect("it can be read").path());
     let number = |path: &PathBuf| path.file_name()?.to_str()?.parse::<u32>().ok();

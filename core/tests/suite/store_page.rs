@@ -7,7 +7,7 @@ use crate::store_cli::Folder;
 use std::fs;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 use switchyard_database::{Contents, ReadFailure, Replay, State, save};
 
 /// Elections, outages, a task that is placed twice, and a claim that does not hold.
@@ -37,7 +37,7 @@ fn a_saved_run_has_the_rows_that_the_command_line_writes_and_takes_more() {
     ];
     for (source, scenario) in scenarios {
         let [page, line] = ["page", "line"].map(|maker| format!("{source}.{maker}.db"));
-        fs::write(folder.0.join(&page), save(source, &scenario, Time(1_000_000_000)).unwrap()).unwrap();
+        fs::write(folder.0.join(&page), save(source, &scenario.into(), Time(1_000_000_000)).unwrap()).unwrap();
         folder.call(&format!("run {source} --store {line}"));
         let names = folder.rows(&line, "SELECT name FROM sqlite_schema WHERE type != 'index'");
         let others =
@@ -62,10 +62,10 @@ fn a_saved_run_has_the_rows_that_the_command_line_writes_and_takes_more() {
 
 #[test]
 fn a_run_that_is_saved_on_its_way_is_kept_as_stopped_there() {
-    let scenario = Scenario::parse(EVENTFUL).unwrap();
+    let scenario = RunConfig::parse_with(EVENTFUL, &[("context_switch", "10ms")]).unwrap();
     let run = &Contents::read(&save("page", &scenario, Time(4_000_000)).unwrap(), &[]).unwrap().runs[&1];
     assert_eq!((run.state, run.reached, run.claims.len()), (State::Stopped, Time(4_000_000), 0));
-    assert_eq!(run.replay(&Scenario::parse(&run.scenario).unwrap()), Replay::Same);
+    assert_eq!(run.replay(&RunConfig::parse(&run.scenario).unwrap()), Replay::Same);
 }
 
 #[test]
@@ -76,10 +76,10 @@ fn a_kept_run_is_listed_and_another_course_of_it_is_noticed() {
     let run = &read(&folder, "runs.db").unwrap().runs[&1];
     assert_eq!((&*run.title, &*run.seed, run.state), ("eventful 运行", "18446744073709551615", State::Finished));
     assert_eq!(run.claims, [("tally.completed".to_owned(), false)]);
-    let scenario = Scenario::parse(&run.scenario).unwrap();
+    let scenario = RunConfig::parse(&run.scenario).unwrap();
     assert_eq!(run.replay(&scenario), Replay::Same);
     for other in [("seed", "2"), ("until", "9s"), ("until", "7s")] {
-        assert!(matches!(run.replay(&scenario.with(&[other]).unwrap()), Replay::Other(_)), "{other:?}");
+        assert!(matches!(run.replay(&scenario.clone().changed(&[other]).unwrap()), Replay::Other(_)), "{other:?}");
     }
 }
 

@@ -55,7 +55,7 @@ fn a_corrected_title_and_summary_keep_the_trials() {
     replan(&folder, &format!("{POLICIES}, seeds: 4"));
     let (code, _, told) = folder.call("sweep plan.yaml");
     assert!(code == 0 && told.contains("ran 2 trials"), "{told}");
-    assert_eq!(folder.rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), ["Queue"]);
+    assert_eq!(folder.rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), "Queue");
     folder.write("queue.yaml", &QUEUE.replace("0.8", "0.7"));
     assert!(folder.call("sweep plan.yaml").2.contains("ran 8 trials"));
 }

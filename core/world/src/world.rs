@@ -75,7 +75,7 @@ use switchyard_base::ids::{NodeId, ReplicaId, Seq};
 use switchyard_base::pending::{EventQueue, Rank};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::Term;
-use switchyard_scenario::{Input, Problem, Scenario, Step};
+use switchyard_scenario::{Additions, Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::{AnySink, Candidate, Sink, Violation};
 use timer::Timer;
 use workers::worker::Worker;
@@ -177,6 +177,10 @@ pub struct World {
     funnels: Funnels,
 }
 
+fn without_path(message: String) -> Problem {
+    Problem { path: String::new(), message }
+}
+
 impl World {
     /// The world of a scenario at its start.
     ///
@@ -184,7 +188,16 @@ impl World {
     /// The first thing that is wrong with the scenario, with its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
-        Self::build(scenario, scenario.seed).map_err(|message| Problem { path: String::new(), message })
+        Self::build(scenario, &Additions::default(), scenario.seed).map_err(without_path)
+    }
+
+    /// The same for all that a scenario file can say.
+    ///
+    /// # Errors
+    /// As for [`World::new`].
+    pub fn from_config(config: &RunConfig) -> Result<Self, Problem> {
+        config.check()?;
+        Self::build(&config.scenario, &config.additions, config.scenario.seed).map_err(without_path)
     }
 
     /// The same with the same tasks, where all other random draws differ: latencies, elections, ties, faults.
@@ -194,7 +207,7 @@ impl World {
     pub fn by_chance(scenario: &Scenario, chance: u64) -> Result<Self, Problem> {
         scenario.check()?;
         let other = Scenario { seed: scenario.seed.wrapping_add(chance), ..scenario.clone() };
-        Self::build(&other, scenario.seed).map_err(|message| Problem { path: String::new(), message })
+        Self::build(&other, &Additions::default(), scenario.seed).map_err(without_path)
     }
 
     /// Lets reports of outdated attempts count from here on. For the test that shows that the checker notices.
@@ -208,8 +221,8 @@ impl World {
     }
 
     /// `seed` is that of the tasks.
-    fn build(scenario: &Scenario, seed: u64) -> Result<Self, String> {
-        let setup = Setup::new(scenario)?;
+    fn build(scenario: &Scenario, additions: &Additions, seed: u64) -> Result<Self, String> {
+        let setup = Setup::new(scenario, additions)?;
         let mut world = Self {
             now: Time::ZERO,
             next: Seq(0),
@@ -224,7 +237,7 @@ impl World {
             tasks: Tasks::default(),
             depend: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
             keys: KeyTable::new(&setup.keys),
-            active_policies: ActivePolicies::new(&setup.policies),
+            active_policies: ActivePolicies::new(&setup.policies, additions.context_switch),
             choices: Vec::new(),
             candidate_sets: vec![CandidateSet::default()],
             controls: vec![ControlNode::alone(Dispatcher::new(

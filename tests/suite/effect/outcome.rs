@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::mem::discriminant;
 use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 use switchyard::trace::{Candidate, Event, EventKind, Sink};
 use switchyard::world::World;
 
@@ -27,9 +27,9 @@ impl Sink for Behaviour {
 }
 
 /// A hash of the times and kinds of the events, the metrics, and where the containers are.
-pub fn outcome(scenario: &Scenario) -> Result<u64, String> {
+pub fn outcome(config: &RunConfig) -> Result<u64, String> {
     let (mut world, mut behaviour) =
-        (World::new(scenario).map_err(|problem| problem.to_string())?, Behaviour::default());
+        (World::from_config(config).map_err(|problem| problem.to_string())?, Behaviour::default());
     if !world.run_some(Time::NEVER, STEPS_MAX, &mut behaviour) {
         return Err("the run is too long".to_owned());
     }

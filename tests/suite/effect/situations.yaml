@@ -32,7 +32,7 @@ contexts:
       - {name: a, stages: [{tasks: 14, service: {exponential: {mean: 1s}}, memory: 1}, {tasks: 3, service: {fixed: 1s}}]}
       - {name: b, arrival: 0.5s, stages: [{tasks: 10, service: {exponential: {mean: 1s}}, memory: 3}]}
 
-everywhere: [seed, until, nodes, workload, policies, network, errors, faults.until, faults.length, alarms]
+everywhere: [seed, until, context_switch, nodes, workload, policies, network, errors, faults.until, faults.length, alarms]
 
 exempt:
   # They describe or judge a run.
@@ -292,6 +292,7 @@ situations:
   - {for: [workload.0.tasks.0.output], with: [listed], set: {network.bandwidth: 1, workload.0.tasks.1.after: [first], workload.0.tasks.2.after: [first], workload.0.tasks.3.after: [first]}}
   - {for: [workload.0.tasks.0.priority], with: [listed], set: {policies.queue: priority}}
   - {for: [workload.0.tasks.0.estimate], with: [listed], set: {policies.predict: estimate}}
+  - {for: [workload.0.tasks.0.io_bursts], with: [listed], set: {workload.0.tasks.0.io_bursts: [{after: 0.5s, length: 0.3s}]}}
   - {for: [workload.0.tasks.0.weight], with: [listed]}
   - {for: [workload.0.tasks.0.period], with: [listed], set: {policies.queue: rate_monotonic}}
   - {for: [workload.0.tasks.0.region], with: [listed, regions]}

@@ -2,7 +2,7 @@
 
 use crate::contents::{Run, State};
 use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
@@ -25,8 +25,8 @@ pub enum Replay {
 
 impl Run {
     /// Runs its scenario as far as the run got.
-    pub fn replay(&self, scenario: &Scenario) -> Replay {
-        let world = (self.events <= EVENTS_MAX).then(|| World::new(scenario).ok()).flatten();
+    pub fn replay(&self, config: &RunConfig) -> Replay {
+        let world = (self.events <= EVENTS_MAX).then(|| World::from_config(config).ok()).flatten();
         let Some(mut world) = world else { return Replay::Untried };
         // A finished run must also have no event after its last.
         let left = self.events + u64::from(self.state == State::Finished);

@@ -5,7 +5,7 @@ use switchyard::clock::Time;
 use switchyard::export::database::{APPLICATION, Batch, Cell, End, MIGRATIONS, Origin, Recorder, Table};
 use switchyard::export::document::{Document, MadeBy};
 use switchyard::export::{Report, summary};
-use switchyard::scenario::{Problem, Scenario};
+use switchyard::scenario::{Problem, RunConfig};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
@@ -27,8 +27,9 @@ pub enum SaveFailure {
 ///
 /// # Errors
 /// See [`SaveFailure`].
-pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, SaveFailure> {
-    let mut world = World::new(scenario).map_err(SaveFailure::Scenario)?;
+pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveFailure> {
+    let scenario = &config.scenario;
+    let mut world = World::from_config(config).map_err(SaveFailure::Scenario)?;
     // A run that is over has its own end, which `at` may have passed: its figures are over its length.
     let mut ahead = world.clone();
     ahead.run(at, &mut ());
@@ -52,11 +53,11 @@ pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, Save
     let made_by = MadeBy::new(source, Vec::new(), Some(scenario));
     let progress = world.progress();
     let text = format!("{}{}\n", summary::with_progress(scenario, &view, &report, &progress), made_by.line(source));
-    let notes = world.notes_after(scenario.notes());
+    let notes = world.notes_after(config.notes());
     let json = Document::new(&report, &view, &made_by, is_early).with_progress(&progress).with_notes(&notes).text();
     let end = End { report: &report, text, json, is_early };
     let reached = recorder.finish(&world, fingerprint, &end);
-    file(&[&origin.batch(&reached), &recorder.batch]).ok_or(SaveFailure::TooLong)
+    file(&[&origin.batch_with(&config.additions, &reached), &recorder.batch]).ok_or(SaveFailure::TooLong)
 }
 
 /// The schema, with these batches as the rows of run 1.

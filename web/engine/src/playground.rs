@@ -6,7 +6,7 @@ use crate::scope::{listen, post};
 use js_sys::{Array, Uint8Array};
 use switchyard::clock::Time;
 use switchyard::race::{self, Curves, Setting};
-use switchyard::scenario::{Scenario, from_text};
+use switchyard::scenario::{RunConfig, from_text};
 use switchyard_picture::library;
 use switchyard_picture::worker::{Job, Request, WorkerMessage, file};
 use wasm_bindgen::JsCast;
@@ -56,8 +56,8 @@ async fn answer(message: Array) {
 /// Does a job.
 fn work(job: Job) -> Result<WorkerMessage, String> {
     match job {
-        Job::Sweep { scenario, settings, rhos, seeds } => {
-            sweep(&scenario, &settings, rhos, seeds).map(WorkerMessage::Done)
+        Job::Sweep { scenario, additions, settings, rhos, seeds } => {
+            sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds).map(WorkerMessage::Done)
         }
         Job::Write(order) => order.fill().map(WorkerMessage::Written),
         Job::Frames { order, moments } => {
@@ -68,8 +68,8 @@ fn work(job: Job) -> Result<WorkerMessage, String> {
 }
 
 /// Sweeps, and tells now and then how far it is.
-fn sweep(scenario: &Scenario, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Curves, String> {
-    let sweep = race::Sweep::new(scenario, settings, rhos, seeds);
+fn sweep(config: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Curves, String> {
+    let sweep = race::Sweep::from_config(config, settings, rhos, seeds);
     let mut sweep = sweep.map_err(|refused| refused.to_string())?;
     let mut told = js_sys::Date::now();
     while !sweep.advance(STEPS).map_err(|refused| refused.to_string())? {

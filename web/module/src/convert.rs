@@ -13,7 +13,8 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::hint::{hint, short};
 use switchyard::link;
-use switchyard::scenario::{Input, Scenario, ScenarioError, from_text};
+use switchyard::link::RunLink;
+use switchyard::scenario::{Input, RunConfig, ScenarioError, from_text};
 use switchyard::session::Session;
 use wasm_bindgen::JsValue;
 
@@ -132,23 +133,21 @@ pub fn input(given: &JsValue) -> Result<Input, Thrown> {
 ///
 /// # Errors
 /// The first thing that is wrong with it.
-pub fn scenario(given: &JsValue, options: &Options) -> Result<Scenario, Thrown> {
+pub fn scenario(given: &JsValue, options: &Options) -> Result<RunConfig, Thrown> {
     let (text, written) = text(given, "a scenario")?;
     let mut sets: Vec<_> = options.set.iter().map(|(path, value)| (path.clone(), yaml(value))).collect();
     sets.extend(options.until.map(|until| ("until".to_owned(), until.to_string())));
     sets.extend(options.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
     let sets: Vec<_> = sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-    let scenario = if written && link::is_link(&text) {
-        let link = link::decode(&text)?;
-        let mut scenario = link.scenario.clone();
-        scenario.script.extend_from_slice(link.inputs());
-        if sets.is_empty() { scenario } else { scenario.with(&sets)? }
+    let config = if written && link::is_link(&text) {
+        let config = RunLink::decode(&text)?.to_config();
+        if sets.is_empty() { config } else { config.changed(&sets)? }
     } else {
         let text = if written { builtin_text(&text)?.unwrap_or(&text) } else { &text };
-        Scenario::parse_with(text, &sets).map_err(|error| placed(error, written))?
+        RunConfig::parse_with(text, &sets).map_err(|error| placed(error, written))?
     };
-    note_seed(scenario.seed)?;
-    Ok(scenario)
+    note_seed(config.scenario.seed)?;
+    Ok(config)
 }
 
 /// Remembers the seed, if JavaScript has such a number.
@@ -169,12 +168,12 @@ pub fn session(given: &JsValue, options: &Options) -> Result<(Session, Option<St
     let bare = options.set.is_empty() && options.until.is_none() && options.seed.is_none();
     match given.as_string().filter(|text| bare && link::is_link(text)) {
         Some(text) => {
-            let link = link::decode(&text)?;
-            note_seed(link.scenario.seed)?;
-            let (session, departure) = link.open()?;
+            let shared = RunLink::decode(&text)?;
+            note_seed(shared.link.scenario.seed)?;
+            let (session, departure) = shared.open()?;
             Ok((session, departure.map(|departure| departure.to_string())))
         }
-        None => Ok((Session::new(scenario(given, options)?)?, None)),
+        None => Ok((Session::from_config(scenario(given, options)?)?, None)),
     }
 }
 

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use switchyard::clock::Time;
 use switchyard::export::Report;
 use switchyard::progress::Progress;
-use switchyard::scenario::{Note, Scenario};
+use switchyard::scenario::{Note, RunConfig};
 use switchyard::trace::Fingerprint;
 use switchyard::view::View;
 use switchyard::world::World;
@@ -49,10 +49,10 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
 }
 
 /// The report of a moment.
-pub fn report(scenario: &Scenario, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
+pub fn report(config: &RunConfig, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
     world.check_scripts()?;
-    let report = Report::new(scenario, view, world, fingerprint);
-    let (progress, notes) = (world.progress(), world.notes_after(scenario.notes()));
+    let report = Report::new(&config.scenario, view, world, fingerprint);
+    let (progress, notes) = (world.progress(), world.notes_after(config.notes()));
     to_js(&Outcome { over: view.over, met: report.is_met(), report, progress, notes })
 }
 
@@ -76,11 +76,11 @@ pub fn run(
 ) -> Result<JsValue, Thrown> {
     enter("run".to_owned())?;
     let RunOptions { seed, until, set, max_events } = options(&given)?;
-    let scenario = convert::scenario(&scenario, &Options { seed, until, set })?;
-    let mut world = World::new(&scenario)?;
+    let config = convert::scenario(&scenario, &Options { seed, until, set })?;
+    let mut world = World::from_config(&config)?;
     let mut fingerprint = Fingerprint::default();
     Limits { max_events }.go(0, |steps| (world.run_some(Time::NEVER, steps, &mut fingerprint), world.next_seq().0));
-    report(&scenario, &world.view(), &world, fingerprint)
+    report(&config, &world.view(), &world, fingerprint)
 }
 
 /// Reads a scenario and checks it.

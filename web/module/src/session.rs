@@ -9,7 +9,7 @@ use switchyard::causality;
 use switchyard::clock::Time;
 use switchyard::export::ndjson::Line;
 use switchyard::ids::{Seq, TaskId};
-use switchyard::link::Link;
+use switchyard::link::RunLink;
 use switchyard::session::{self, BranchId};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -219,7 +219,7 @@ impl Session {
     pub fn report(&self) -> Result<JsValue, Thrown> {
         enter("report".to_owned())?;
         let (view, fingerprint) = (self.inner.view(), self.inner.fingerprint());
-        report(&self.inner.to_scenario(), &view, self.inner.world(), fingerprint)
+        report(&self.inner.to_config(), &view, self.inner.world(), fingerprint)
     }
 
     /// Everything known of a task; `undefined` when there is none of this number, or it ended long ago.
@@ -258,13 +258,13 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&self) -> Result<JsValue, Thrown> {
         enter("scenario".to_owned())?;
-        to_js(&self.inner.to_scenario())
+        to_js(&self.inner.to_config())
     }
 
     /// The same as YAML, as people write it.
     pub fn yaml(&self) -> Result<String, Thrown> {
         enter("yaml".to_owned())?;
-        Ok(self.inner.to_scenario().to_yaml())
+        Ok(self.inner.to_config().to_yaml())
     }
 
     /// What was done by hand in this branch, in order.
@@ -277,7 +277,7 @@ impl Session {
     /// The text of a link to this moment with all branches: what stands after `#` in the playground's address.
     pub fn link(&self) -> Result<String, Thrown> {
         enter("link".to_owned())?;
-        Ok(Link::of(&self.inner).encode())
+        Ok(RunLink::of(&self.inner).encode())
     }
 
     /// The number of the present branch.

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use switchyard::causality::Chain;
 use switchyard::consensus::LOG_SHOWN;
 use switchyard::export::ndjson::Line;
-use switchyard::scenario::{Input, Scenario, Step};
+use switchyard::scenario::{Input, RunConfig, Step};
 use switchyard::trace::CANDIDATES;
 use switchyard::view::{FunnelView, LATENCY_BUCKETS, SERIES_BUCKETS, SHOWN, Span, TaskDetail, View};
 
@@ -263,7 +263,7 @@ fn the_declarations_are_those_of_the_types() {
         out: SchemaSettings::draft2020_12().for_serialize().into_generator(),
         into: SchemaSettings::draft2020_12().for_deserialize().into_generator(),
     };
-    declarations.input::<Scenario>();
+    declarations.input::<RunConfig>();
     declarations.input::<Input>();
     declarations.input::<Step>();
     declarations.input::<Options>();

@@ -16,8 +16,8 @@ use crate::theme::Theme;
 use crate::views::Embed;
 use switchyard::clock::{Duration, Time};
 use switchyard::exercise::Assignment;
-use switchyard::link::{self, Link};
-use switchyard::scenario::Scenario;
+use switchyard::link::{self, RunLink};
+use switchyard::scenario::RunConfig;
 use switchyard::{builtin, hint};
 
 /// The longest value of a parameter, in bytes.
@@ -149,12 +149,13 @@ impl EmbedOptions {
             let followed = share::read(&self.scenario)?;
             (followed.player, followed.shown)
         } else {
-            let (scenario, at) = match self.exercise.as_deref().map(Assignment::parse).transpose()? {
-                Some(found) => (found.exercise().scenario.clone(), found.file().at),
-                None => (self.scenario()?, Time::ZERO),
+            let (config, at) = match self.exercise.as_deref().map(Assignment::parse).transpose()? {
+                Some(found) => (found.exercise().scenario.clone().into(), found.file().at),
+                None => (self.config()?, Time::ZERO),
             };
-            let link = Link { at: self.at.unwrap_or(at), ..Link::to(scenario) };
-            (Player::open(link)?, ViewRequest::default())
+            let mut shared = RunLink::to(config);
+            shared.link.at = self.at.unwrap_or(at);
+            (Player::open(shared)?, ViewRequest::default())
         };
         player.set_playing(self.autoplay);
         Ok((player, ViewRequest { embed: Some(self.embed), ..shown }))
@@ -164,20 +165,21 @@ impl EmbedOptions {
     pub fn has_script(&self) -> bool {
         let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
         exercise.is_some_and(|found| found.coding().is_some() || found.exercise().scenario.has_script())
-            || link::decode(&self.scenario).is_ok_and(|link| link.has_script())
-            || self.scenario().is_ok_and(|scenario| scenario.has_script())
+            || RunLink::decode(&self.scenario).is_ok_and(|shared| shared.link.has_script())
+            || self.config().is_ok_and(|config| config.scenario.has_script())
     }
 
-    fn scenario(&self) -> Result<Scenario, String> {
+    fn config(&self) -> Result<RunConfig, String> {
         let text = self.scenario.trim();
         let key = if text.is_empty() { builtin::TITLES[0].0 } else { text };
         if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
             let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
             let near = hint::hint(key, &keys);
             return builtin::scenario(key)
+                .map(RunConfig::from)
                 .ok_or_else(|| format!("there is no built-in scenario {:?}{near}", hint::short(key)));
         }
-        Scenario::parse(text).map_err(|error| error.to_string())
+        RunConfig::parse(text).map_err(|error| error.to_string())
     }
 }
 

@@ -10,7 +10,7 @@ use switchyard::builtin::{self, TITLES};
 use switchyard::exercise::Assignment;
 use switchyard::import::table::ColumnMap;
 use switchyard::import::{Format, Imported};
-use switchyard::scenario::{Scenario, ScenarioError};
+use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard::{cost, import, link, script};
 
 /// Why a text or a file is not a scenario.
@@ -72,12 +72,27 @@ pub fn scale_of(scenario: &Scenario) -> Option<u16> {
 ///
 /// # Errors
 /// The first thing that is wrong.
-pub fn parse(text: &str) -> Result<Scenario, OpenError> {
-    Ok(Scenario::parse(text)?)
+pub fn parse(text: &str) -> Result<RunConfig, OpenError> {
+    Ok(RunConfig::parse(text)?)
 }
 
-/// The scenario of a file, and what of the file is not used, in sentences.
-pub type Opened = Result<Imported, OpenError>;
+/// What a file describes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Contents {
+    /// Its scenario.
+    pub config: RunConfig,
+    /// What of the file is not used, in sentences.
+    pub ignored: Vec<String>,
+}
+
+impl From<Imported> for Contents {
+    fn from(Imported { scenario, ignored }: Imported) -> Self {
+        Self { config: scenario.into(), ignored }
+    }
+}
+
+/// What came of reading a file.
+pub type Opened = Result<Contents, OpenError>;
 
 /// Reads a file in any format that the core knows; with `columns`, as a table. Only the worker calls it, so that the page is
 /// without the importers.
@@ -85,7 +100,7 @@ pub type Opened = Result<Imported, OpenError>;
 /// # Errors
 /// The first thing that is wrong.
 pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
-    Ok(columns.map_or_else(|| import::open(name, bytes), |map| import::open_mapped(name, bytes, map))?)
+    Ok(columns.map_or_else(|| import::open(name, bytes), |map| import::open_mapped(name, bytes, map))?.into())
 }
 
 /// The same for the files whose readers the page has anyway: a scenario, and a short table, as it may be pasted.
@@ -96,11 +111,11 @@ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opti
     match columns.map_or_else(|| import::format_of(name, &text), |_| Some(Format::Csv))? {
         Format::Scenario => {
             let parsed = parse(&text).map_err(|refusal| OpenError { is_field: true, ..refusal });
-            Some(parsed.map(|scenario| Imported { scenario, ignored: Vec::new() }))
+            Some(parsed.map(|config| Contents { config, ignored: Vec::new() }))
         }
         Format::Csv if bytes.len() <= TABLE_MAX => {
             let imported = import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
-            Some(imported.map_err(OpenError::from))
+            Some(imported.map(Contents::from).map_err(OpenError::from))
         }
         _ => None,
     }
@@ -114,8 +129,8 @@ pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
 /// Reads a link, an exercise or a scenario and drops the result, to learn whether that takes the interpreter of scripts.
 pub fn skim(text: &str) {
     match link::is_link(text.trim()) {
-        true => drop(link::decode(text)),
-        false if text.contains(script::KEY) => drop((Assignment::parse(text), Scenario::parse(text))),
+        true => drop(link::RunLink::decode(text)),
+        false if text.contains(script::KEY) => drop((Assignment::parse(text), RunConfig::parse(text))),
         false => {}
     }
 }

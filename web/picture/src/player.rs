@@ -24,7 +24,7 @@ use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
 use switchyard::race::Refused;
-use switchyard::scenario::{Input, Scenario};
+use switchyard::scenario::{Input, RunConfig, Scenario};
 use switchyard::session::{Advanced, Rejected, Session, Watch, contrast};
 use switchyard::subject::PictureKind;
 use switchyard::view::View;
@@ -75,8 +75,8 @@ impl Player {
     ///
     /// # Errors
     /// The scenario's first problem, in words.
-    pub fn new(scenario: Scenario) -> Result<Self, String> {
-        Session::new(scenario).map(Self::with).map_err(|problem| problem.to_string())
+    pub fn new(scenario: impl Into<RunConfig>) -> Result<Self, String> {
+        Session::from_config(scenario.into()).map(Self::with).map_err(|problem| problem.to_string())
     }
 
     /// A player of a session, playing.
@@ -114,9 +114,10 @@ impl Player {
     ///
     /// # Errors
     /// The scenario's first problem, in words.
-    pub fn load(&mut self, scenario: Scenario) -> Result<(), String> {
-        let speed = speed_for(&scenario);
-        self.session.borrow_mut().replace(scenario).map_err(|problem| problem.to_string())?;
+    pub fn load(&mut self, scenario: impl Into<RunConfig>) -> Result<(), String> {
+        let config = scenario.into();
+        let speed = speed_for(&config.scenario);
+        self.session.borrow_mut().replace_config(config).map_err(|problem| problem.to_string())?;
         self.begin_again();
         self.speed = speed;
         self.playing = true;
@@ -133,7 +134,7 @@ impl Player {
     /// # Errors
     /// Why there is no such race; the lanes are as before then.
     pub fn race(&mut self, choices: &[Choice]) -> Result<(), Refused> {
-        let lanes = Lanes::new(&self.session.borrow().to_scenario(), choices)?;
+        let lanes = Lanes::new(&self.session.borrow().to_config(), choices)?;
         self.lanes = Some(match &self.lanes {
             Some(others) => lanes.after(others),
             None => lanes,

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::race::{self, Difference, Divergence, Refused, Setting};
-use switchyard::scenario::{Note, Policies, Scenario};
+use switchyard::scenario::{Note, Policies, RunConfig, Scenario};
 use switchyard::session::Session;
 use switchyard::view::View;
 
@@ -116,18 +116,19 @@ impl Lanes {
     ///
     /// # Errors
     /// Why there is no such race.
-    pub fn new(scenario: &Scenario, choices: &[Choice]) -> Result<Self, Refused> {
-        Self::of(scenario, &settings(choices))
+    pub fn new(config: &RunConfig, choices: &[Choice]) -> Result<Self, Refused> {
+        Self::of(config, &settings(choices))
     }
 
     /// The same for lanes that differ in anything.
-    pub(crate) fn of(scenario: &Scenario, settings: &[Setting]) -> Result<Self, Refused> {
-        let lane = |lane: race::Lane| {
-            let (name, notes) = (lane.setting.name, lane.scenario.notes().into());
-            let session = Session::keeping(lane.scenario, EVENTS).map_err(|problem| Refused { lane: name, problem })?;
+    pub(crate) fn of(config: &RunConfig, settings: &[Setting]) -> Result<Self, Refused> {
+        let lane = |lane: race::LaneConfig| {
+            let (name, notes) = (lane.setting.name, lane.config.notes().into());
+            let session =
+                Session::from_config_keeping(lane.config, EVENTS).map_err(|problem| Refused { lane: name, problem })?;
             Ok(Lane { session: Rc::new(RefCell::new(session)), next: Seq(0), divergence: Divergence::default(), notes })
         };
-        let lanes = race::lanes(scenario, settings)?.into_iter().map(lane).collect::<Result<_, _>>()?;
+        let lanes = race::lane_configs(config, settings)?.into_iter().map(lane).collect::<Result<_, _>>()?;
         let mut lanes = Self { lanes, shown: Rc::new([]) };
         lanes.show();
         Ok(lanes)
@@ -218,7 +219,7 @@ mod tests {
         let choice = |key: &&str| {
             Choice::new(Policies { queue: QueuePolicy::new(key).unwrap(), ..own.policies.clone() }, Vec::new())
         };
-        Lanes::new(&scenario, &queues.iter().map(choice).collect::<Vec<_>>()).unwrap()
+        Lanes::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>()).unwrap()
     }
 
     #[test]
@@ -241,7 +242,7 @@ mod tests {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
         let endless = switchyard::script::Script::new("fn key(task, now) { loop {} }");
         let choices = [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)].map(Choice::of);
-        let mut lanes = Lanes::new(&scenario, &choices).unwrap();
+        let mut lanes = Lanes::new(&scenario.clone().into(), &choices).unwrap();
         assert!(lanes.follow(Time(26_000_000), &mut || false) && lanes.are_at(Time(26_000_000)));
         assert!(lanes.shown()[1].session().world().script_fault().is_some());
     }
@@ -252,7 +253,7 @@ mod tests {
         lanes.follow(Time(4_000_000), &mut || false);
         let scenario = library::builtin(0).unwrap();
         let own = Choice::of(&scenario);
-        let mut lanes = Lanes::new(&scenario, &[own.clone(), own]).unwrap().after(&lanes);
+        let mut lanes = Lanes::new(&scenario.clone().into(), &[own.clone(), own]).unwrap().after(&lanes);
         assert!(!lanes.follow(Time(200_000_000), &mut || true));
         assert!(!lanes.are_at(Time(200_000_000)));
         assert_eq!(lanes.shown()[0].view.now, Time(4_000_000));
@@ -268,9 +269,9 @@ mod tests {
         session.seek(Time(3_000_000));
         session.act(switchyard::scenario::Input::Crash("w2".to_owned())).unwrap();
         session.seek(Time(6_000_000));
-        let played = session.to_scenario();
-        assert!(played.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
-        let own = Choice::of(&played);
+        let played = session.to_config();
+        assert!(played.scenario.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
+        let own = Choice::of(&played.scenario);
         let mut lanes = Lanes::new(&played, &[own.clone(), own]).unwrap();
         lanes.follow(Time(6_000_000), &mut || false);
         for lane in lanes.shown().iter() {

@@ -11,7 +11,7 @@ use crate::numbers::stamp;
 use crate::text::{Lang, Text, TranslateError as _};
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::script::{self, Fault, Role, Script, Slider};
 use switchyard::session::Session;
 use switchyard::subject::PictureKind;
@@ -96,8 +96,8 @@ pub fn compiled(role: Role, source: &str, old: Option<&Script>) -> Result<Script
 }
 
 /// The fault at which the start of a run stops, if any.
-pub fn trial(scenario: &Scenario) -> Option<Fault> {
-    let mut session = Session::keeping(scenario.clone(), EVENTS_KEPT).ok()?;
+pub fn trial(config: &RunConfig) -> Option<Fault> {
+    let mut session = Session::from_config_keeping(config.clone(), EVENTS_KEPT).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
     session.world().script_fault().map(|halt| halt.fault.clone())
 }
@@ -127,7 +127,7 @@ mod tests {
             for example in role.examples() {
                 let scripted = scenario.scripted(role, compiled(role, example.source, None).unwrap());
                 assert!(Session::new(scripted.clone()).is_ok(), "{}", example.key);
-                assert_eq!(trial(&scripted), None, "{}", example.key);
+                assert_eq!(trial(&scripted.clone().into()), None, "{}", example.key);
                 let roles = [role_in(example.source), scripted_role(&scripted), role_of(PictureKind::of(&scripted))];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);
             }
@@ -153,7 +153,7 @@ mod tests {
     fn a_trial_finds_the_line_of_an_endless_loop() {
         switchyard_script::install();
         let endless = Script::new("fn key(task, now) {\n    loop {}\n}");
-        let fault = trial(&sample(Role::Queue).0.scripted(Role::Queue, endless)).unwrap();
+        let fault = trial(&sample(Role::Queue).0.scripted(Role::Queue, endless).into()).unwrap();
         assert!(fault_sentence(Lang::En, &fault).starts_with("Line 2: "), "{fault:?}");
         assert!(fault_sentence(Lang::Zh, &fault).starts_with("第 2 行："), "{fault:?}");
     }

@@ -5,7 +5,7 @@ use crate::race::Choice;
 use crate::speed::Speed;
 use crate::views::Embed;
 use std::collections::BTreeMap;
-use switchyard::link::{self, Link};
+use switchyard::link::RunLink;
 use switchyard::session::Departure;
 
 /// The longest fragment that the address bar is given; longer ones are not for people to pass on.
@@ -24,14 +24,15 @@ pub fn until(sentence: &str, speed: Speed) -> BTreeMap<String, String> {
 }
 
 /// The fragment of a link, with the player's stops and speed.
-pub fn encode(mut link: Link, player: &Player) -> String {
+pub fn encode(mut shared: RunLink, player: &Player) -> String {
+    let link = &mut shared.link;
     // A sentence that is too long for a link's words stays with its reader.
     let stops = player.stops().filter(|text| text.len() <= STOP_MAX).enumerate();
     link.view.extend(stops.map(|(place, text)| (format!("{STOP}{place}"), text.to_owned())));
     // Where there are as many words as a link may have, the speed is what it can do without.
     let speed = player.own_speed().filter(|_| link.view.len() < WORDS_MAX);
     link.view.extend(speed.map(|speed| (SPEED.to_owned(), speed.label())));
-    link.encode()
+    shared.encode()
 }
 
 /// A link that was opened.
@@ -60,10 +61,11 @@ pub struct ViewRequest {
 /// # Errors
 /// Why the link cannot be opened, in words.
 pub fn read(fragment: &str) -> Result<OpenedLink, String> {
-    let mut link = link::decode(fragment).map_err(|error| error.to_string())?;
+    let mut shared = RunLink::decode(fragment).map_err(|error| error.to_string())?;
+    let link = &mut shared.link;
     let words = std::mem::take(&mut link.view);
     let (lanes, mut sets) = (std::mem::take(&mut link.lanes), std::mem::take(&mut link.lane_sets).into_iter());
-    let mut player = Player::open(link)?;
+    let mut player = Player::open(shared)?;
     player.set_playing(false);
     let choice = |policies| Choice::new(policies, sets.next().unwrap_or_default());
     let lanes: Option<Vec<_>> = (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());

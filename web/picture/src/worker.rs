@@ -10,7 +10,7 @@ use crate::still::Order;
 use serde::{Deserialize, Serialize};
 use switchyard::import::table::ColumnMap;
 use switchyard::race::{Curves, Setting};
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{Additions, Scenario};
 
 /// The worker's name, by which the engine knows whom it serves.
 pub const NAME: &str = "playground";
@@ -22,6 +22,8 @@ pub enum Job {
     Sweep {
         /// What is run.
         scenario: Box<Scenario>,
+        /// Its later keys.
+        additions: Additions,
         /// The lanes.
         settings: Vec<Setting>,
         /// The loads.

@@ -11,7 +11,7 @@ use crate::state::{Banner, Command, Dialog, share};
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
-use switchyard::link::{LINK_LIMIT, Link};
+use switchyard::link::{LINK_LIMIT, RunLink};
 use switchyard_picture::library;
 use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
@@ -226,7 +226,7 @@ impl App {
     }
 
     /// The run as it is now, and its default name.
-    fn run_and_name(&self) -> (Link, String) {
+    fn run_and_name(&self) -> (RunLink, String) {
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let name = self.keeper.name.clone();
         let name = name.unwrap_or_else(|| Entry::of(&link, String::new(), "", 0).titled(self.ui.lang));

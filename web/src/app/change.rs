@@ -15,7 +15,7 @@ use crate::{address, browser, crash_box};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::scenario::{Input, Scenario};
+use switchyard::scenario::{Input, RunConfig};
 use switchyard::{cost, link};
 use switchyard_picture::library::{self, OpenError, describe_refusal};
 use switchyard_picture::panel::{self, Tab};
@@ -107,7 +107,7 @@ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
 fn taken(ui: &mut Ui, shared: Shared) -> Player {
     let banner = shared.banner(ui.lang);
     let (builtin, scale) = known(&shared.player);
-    let task = Task::of_scenario(shared.player.session().borrow().scenario(), ui.task.as_deref()).map(Rc::new);
+    let task = Task::of_config(shared.player.session().borrow().config(), ui.task.as_deref()).map(Rc::new);
     let writing = EditorState::of(shared.player.session().borrow().scenario(), task.as_deref());
     let Ui { lang, theme, layout, .. } = *ui;
     *ui = Ui { builtin, scale, lang, theme, layout, banner, task, writing, ..shared.shown };
@@ -148,7 +148,7 @@ impl App {
 
             Command::OpenBuiltin(place) => self.choose(place),
             Command::OpenScaled(workers) => self.begin_scaled(workers),
-            Command::Begin(scenario, at) => self.begin_at(*scenario, at),
+            Command::Begin(config, at) => self.begin_at(*config, at),
             Command::OpenText(text) => self.apply(&text),
             Command::BrowseFiles => browser::click("open-file"),
             Command::OpenFile(name, bytes) => self.open(cx, name, bytes),
@@ -230,7 +230,7 @@ impl App {
         self.begin(Ok(if own { scenario } else { cost::scaled(&scenario, workers) }), "");
     }
 
-    fn begin_at(&mut self, scenario: Scenario, at: Option<Time>) {
+    fn begin_at(&mut self, scenario: RunConfig, at: Option<Time>) {
         self.ui_mut().dialog = Dialog::None;
         if self.begin(Ok(scenario), "")
             && let Some(at) = at
@@ -294,7 +294,7 @@ impl App {
     }
 
     /// Begins another scenario, or says why not. True when it began.
-    pub(super) fn begin(&mut self, scenario: Result<Scenario, OpenError>, name: &str) -> bool {
+    pub(super) fn begin(&mut self, scenario: Result<impl Into<RunConfig>, OpenError>, name: &str) -> bool {
         let lang = self.ui.lang;
         let begun = scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
         match begun {
@@ -318,7 +318,7 @@ impl App {
         self.stop_reading();
         let (builtin, scale) = known(&self.player);
         let tab = panel::fitting(self.ui.tab, &self.player.session().borrow());
-        let task = Task::of_scenario(self.player.session().borrow().scenario(), self.ui.task.as_deref()).map(Rc::new);
+        let task = Task::of_config(self.player.session().borrow().config(), self.ui.task.as_deref()).map(Rc::new);
         let writing = EditorState::of(self.player.session().borrow().scenario(), task.as_deref());
         let ui = self.ui_mut();
         (ui.task, ui.writing) = (task, writing);

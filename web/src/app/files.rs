@@ -70,7 +70,7 @@ impl App {
         }
         self.stop_reading();
         let (opened, ignored) = match opened {
-            Ok(imported) => (Ok(imported.scenario), imported.ignored),
+            Ok(contents) => (Ok(contents.config), contents.ignored),
             Err(refusal) => (Err(refusal), Vec::new()),
         };
         match self.begin(opened, name) {

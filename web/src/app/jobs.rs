@@ -13,7 +13,7 @@ impl App {
     pub(super) fn change_jobs(&mut self, cx: &Context<Self>, request: JobsRequest) {
         match request {
             JobsRequest::Open => {
-                let own = Jobs::of_scenario(self.player.session().borrow().scenario(), "");
+                let own = Jobs::of_config(self.player.session().borrow().config(), "");
                 self.lay_out(own.unwrap_or_else(Jobs::example));
                 browser::focus_soon("stage".to_owned());
             }

@@ -27,7 +27,8 @@ impl App {
         }
         let holds = !frame.playing && (!frame.at_end() || browser::motion_is_unwelcome());
         let speed = self.player.own_speed();
-        if !self.begin(scenario, "") {
+        let config = scenario.map(|scenario| frame.session().config().with_scenario(scenario));
+        if !self.begin(config, "") {
             return;
         }
         (self.ui_mut().turned, self.ui_mut().picture) = (Some(turned), shown);

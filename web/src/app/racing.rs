@@ -156,7 +156,7 @@ impl App {
     }
 
     pub(super) fn change_sweep(&mut self, cx: &Context<Self>, request: SweepRequest) {
-        let scenario = self.player.session().borrow().to_scenario();
+        let config = self.player.session().borrow().to_config();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         match request {
@@ -168,7 +168,7 @@ impl App {
             }
             SweepRequest::Start => {
                 let tell = cx.link().callback(Msg::News);
-                let job = race.plan.job(scenario, &race.choices);
+                let job = race.plan.job(config, &race.choices);
                 match job.and_then(|job| Background::start(&job, &tell)) {
                     Ok(background) => {
                         race.sweep = Sweep::Running(0.0, Rc::new(Curves::default()));
@@ -217,7 +217,7 @@ mod tests {
                 assert!(!choices[..place].contains(choice), "{key}: lane {place}");
             }
             if !scenario.classes().is_empty() {
-                assert!(Lanes::new(&scenario, &choices).is_ok(), "{key}");
+                assert!(Lanes::new(&scenario.into(), &choices).is_ok(), "{key}");
             }
         }
         let known = |key: &str| SCENARIOS.iter().any(|(known, _)| *known == key);
@@ -234,7 +234,7 @@ mod tests {
             let choices = first_choices(&scenario, None);
             let scripted: Vec<_> = choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
             assert!(scripted[0] && !scripted[1..].contains(&true), "{role:?}");
-            assert!(Lanes::new(&scenario, &choices).is_ok(), "{role:?}");
+            assert!(Lanes::new(&scenario.into(), &choices).is_ok(), "{role:?}");
         }
     }
 

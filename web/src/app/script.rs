@@ -8,7 +8,7 @@ use crate::state::{Banner, Selected, Ui};
 use crate::{address, browser};
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::script::{Fault, Role, Script};
 use switchyard_picture::player::Player;
 use switchyard_picture::script::{compiled, role_in, sample, trial};
@@ -126,20 +126,21 @@ impl App {
     }
 
     /// The run on the screen under a script, with what was done by hand.
-    fn scripted(&self, role: Role, script: Script) -> Scenario {
+    fn scripted(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
         if let Some(coding) = self.ui.task.as_ref().and_then(|task| task.assignment.coding()) {
-            return coding.scenario(&script, session.scenario().seed);
+            return coding.scenario(&script, session.scenario().seed).into();
         }
-        let mut scenario = session.to_scenario().scripted(role, script);
+        let mut config = session.to_config();
+        config.scenario = config.scenario.scripted(role, script);
         // They were about another policy.
-        scenario.summary.clear();
-        scenario.lanes.clear();
-        scenario
+        config.scenario.summary.clear();
+        config.scenario.lanes.clear();
+        config
     }
 
     /// Replaces the run and keeps its moment, so that 2 versions can be compared; a run that was over is shown at its end.
-    fn run_again(&mut self, scenario: Scenario) -> Result<(), Fault> {
+    fn run_again(&mut self, scenario: impl Into<RunConfig>) -> Result<(), Fault> {
         let (was_playing, speed) = (self.player.playing(), self.player.own_speed());
         let at = self.player.destination();
         self.player.load(scenario).map_err(|message| Fault::new(0, message))?;

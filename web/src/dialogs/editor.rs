@@ -4,7 +4,7 @@ use crate::state::{Command, Scene};
 use crate::widgets::dialog::Leaf;
 use crate::widgets::field::field_link;
 use crate::widgets::notes;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 use switchyard_picture::caret::field_at;
 use switchyard_picture::library::{self, describe_refusal};
 use switchyard_picture::text::Text;
@@ -27,7 +27,7 @@ impl Component for Editor {
     fn create(cx: &Context<Self>) -> Self {
         // A script may be typed here, and each key has the text read at once.
         wasm_bindgen_futures::spawn_local(switchyard_interpreter::ready());
-        let text = cx.props().frame.session().to_scenario().to_yaml();
+        let text = cx.props().frame.session().to_config().to_yaml();
         Self { text, field: String::new(), numbers: NodeRef::default(), area: NodeRef::default() }
     }
 
@@ -49,7 +49,7 @@ impl Component for Editor {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let parsed = library::parse(&self.text);
-        let notes = parsed.as_ref().map(Scenario::notes).unwrap_or_default();
+        let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
         let error = parsed.err();
         let bad_line = error.as_ref().and_then(|error| error.place).map(|place| place.0 as usize);
         let lines = self.text.split('\n').count();

@@ -11,9 +11,10 @@ use crate::{address, browser, panels};
 use gloo_events::EventListener;
 use js_sys::Reflect;
 use std::rc::Rc;
+use switchyard::builtin;
 use switchyard::clock::Time;
+use switchyard::link::RunLink;
 use switchyard::scenario::from_text;
-use switchyard::{builtin, link};
 use switchyard_picture::embed::offline::{Offline, TEMPLATE};
 use switchyard_picture::embed::snippet::{Form, PICTURE_LIMIT, Snippet, inline};
 use switchyard_picture::embed::{EmbedOptions, LONGEST};
@@ -154,12 +155,13 @@ impl Component for EmbedDialog {
     fn create(cx: &Context<Self>) -> Self {
         let scene = cx.props();
         let session = scene.frame.session();
-        let (scenario, inputs, now) = (session.scenario(), session.inputs(), session.now());
+        let now = session.now();
         let hash = session.fingerprint().value();
-        let runs = [link::encode(scenario, inputs, now, Some(hash)), link::encode(scenario, inputs, Time::ZERO, None)];
+        let runs =
+            [(now, Some(hash)), (Time::ZERO, None)].map(|(at, hash)| RunLink::of_branch(&session, at, hash).encode());
         let mut dialog = Self {
             runs,
-            key: builtin::key_of(scenario).filter(|_| inputs.is_empty()),
+            key: session.config().as_scenario().and_then(builtin::key_of).filter(|_| session.inputs().is_empty()),
             at: now,
             title: still::title(&scene.frame, scene.ui.lang),
             now: true,

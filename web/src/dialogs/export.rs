@@ -14,7 +14,7 @@ use crate::widgets::form::{chooser, tick};
 use clip::Clip;
 use std::collections::VecDeque;
 use std::rc::Rc;
-use switchyard::link;
+use switchyard::link::RunLink;
 use switchyard_picture::numbers::stamp;
 use switchyard_picture::still::{ColourScheme, Data, Kind, Order, Request};
 use switchyard_picture::text::Text;
@@ -75,7 +75,7 @@ impl Component for Export {
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().frame.session();
         let hash = session.fingerprint().value();
-        let run = link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
+        let run = RunLink::of_branch(&session, session.now(), Some(hash)).encode();
         let mut export = Self {
             run,
             moment: stamp(session.now()).replace(':', "-"),

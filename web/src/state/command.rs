@@ -15,7 +15,7 @@ use super::ui::{Dialog, Pane};
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
-use switchyard::scenario::{Input, Scenario};
+use switchyard::scenario::{Input, RunConfig};
 use switchyard::session::BranchId;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::speed::Speed;
@@ -28,7 +28,7 @@ pub enum Command {
     /// Starts or stops time.
     Play(bool),
     /// Begins this scenario: playing, or paused at a moment.
-    Begin(Box<Scenario>, Option<Time>),
+    Begin(Box<RunConfig>, Option<Time>),
     /// One event on.
     Step,
     /// One event back.

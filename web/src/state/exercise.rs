@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::exercise::{self, Assignment, Exercise, Grade, RuleViolation};
-use switchyard::scenario::{Scenario, Step};
+use switchyard::scenario::{RunConfig, Scenario, Step};
 use switchyard_picture::text::Lang;
 
 /// Where the browser keeps codes and guesses, for the lessons' pages.
@@ -58,7 +58,8 @@ impl Task {
     }
 
     /// The exercise that takes place in this scenario: the present one, that of the address, or a built-in one.
-    pub fn of_scenario(scenario: &Scenario, present: Option<&Self>) -> Option<Self> {
+    pub fn of_config(config: &RunConfig, present: Option<&Self>) -> Option<Self> {
+        let scenario = config.as_scenario()?;
         let fits = |task: &Self| task.scenario().runs_like(scenario) || task.is_attempted_in(scenario);
         let asked = || Self::parse(&crate::address::exercise()?).ok().filter(fits);
         let builtin = || Assignment::released(exercise::of_scenario(scenario)?).map(Self::new);

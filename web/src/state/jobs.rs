@@ -3,7 +3,7 @@
 use switchyard::clock::Duration;
 use switchyard::jobs::table::{self, Column, Row};
 use switchyard::jobs::{Discipline, Plan, Rules};
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 
 /// What was typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +53,8 @@ impl Jobs {
     }
 
     /// The jobs of a scenario that such a table made.
-    pub fn of_scenario(scenario: &Scenario, rules: &str) -> Option<Self> {
+    pub fn of_config(config: &RunConfig, rules: &str) -> Option<Self> {
+        let scenario = config.as_scenario()?;
         Plan::of(scenario, table::rules_of(rules)).map(|plan| Self::of(&plan))
     }
 

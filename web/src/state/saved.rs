@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::link::Link;
+use switchyard::link::RunLink;
 use switchyard::session::Tree;
 use switchyard_picture::numbers::stamp;
 use switchyard_picture::text::{Lang, Text, scenario_title};
@@ -87,13 +87,14 @@ impl ClosedTab {
 
 impl Entry {
     /// What is known of this run.
-    pub fn of(link: &Link, id: String, name: &str, now_ms: u64) -> Self {
+    pub fn of(shared: &RunLink, id: String, name: &str, now_ms: u64) -> Self {
+        let link = &shared.link;
         let known = link.tree.branches.iter().map(|branch| branch.known_until);
         Self {
             id,
             name: clipped(name, NAME_MAX),
             title: clipped(&link.scenario.title, TITLE_MAX),
-            builtin: builtin::key_of(&link.scenario).map(str::to_owned),
+            builtin: builtin_key(shared).map(str::to_owned),
             kept_ms: now_ms,
             at: link.at,
             length: known.fold(link.at, Time::max),
@@ -161,9 +162,14 @@ pub fn free_name(wanted: &str, taken: &[Entry]) -> String {
 
 /// True when there is something in a run that is not to be had elsewhere: something was done in it, or its scenario is
 /// a person's own, or it races lanes.
-pub fn is_worth_keeping(link: &Link) -> bool {
+pub fn is_worth_keeping(shared: &RunLink) -> bool {
+    let link = &shared.link;
     let lone = link.tree.branches.len() == 1 && link.tree == Tree::lone(Vec::new());
-    !lone || !link.lanes.is_empty() || builtin::key_of(&link.scenario).is_none()
+    !lone || !link.lanes.is_empty() || builtin_key(shared).is_none()
+}
+
+fn builtin_key(shared: &RunLink) -> Option<&'static str> {
+    builtin::key_of(&shared.link.scenario).filter(|_| shared.additions.is_empty())
 }
 
 /// What a page finds of tabs that are gone.
@@ -214,7 +220,7 @@ mod tests {
     use switchyard_picture::library;
 
     fn entry(id: &str, name: &str, kept_ms: u64) -> Entry {
-        Entry::of(&Link::to(library::builtin(0).unwrap()), id.to_owned(), name, kept_ms)
+        Entry::of(&RunLink::to(library::builtin(0).unwrap().into()), id.to_owned(), name, kept_ms)
     }
 
     fn left(id: &str, kept_ms: u64, left: ClosedTab) -> Entry {
@@ -227,14 +233,14 @@ mod tests {
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
         session.act(Input::Crash("w1".to_owned())).unwrap();
-        let link = Link::of(&session);
+        let link = RunLink::of(&session);
         let entry = Entry::of(&link, "1".to_owned(), "Mine", 5);
         assert_eq!(
             entry.told(Lang::En),
             ["at 0:03.000", "simulated until 0:09.000", "2 branches", "1 thing done by hand"]
         );
-        assert_eq!(entry.titled(Lang::En), link.scenario.title);
-        assert_ne!(entry.titled(Lang::Zh), link.scenario.title);
+        assert_eq!(entry.titled(Lang::En), link.link.scenario.title);
+        assert_ne!(entry.titled(Lang::Zh), link.link.scenario.title);
         assert_eq!(Entry::read(&entry.written()), Some(entry));
     }
 
@@ -262,11 +268,11 @@ mod tests {
     fn only_what_is_not_to_be_had_elsewhere_is_worth_keeping() {
         let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
         session.seek(Time(3_000_000));
-        assert!(!is_worth_keeping(&Link::of(&session)));
+        assert!(!is_worth_keeping(&RunLink::of(&session)));
         session.act(Input::Crash("w1".to_owned())).unwrap();
-        assert!(is_worth_keeping(&Link::of(&session)));
-        let mut own = Link::to(library::builtin(0).unwrap());
-        own.scenario.seed += 1;
+        assert!(is_worth_keeping(&RunLink::of(&session)));
+        let mut own = RunLink::to(library::builtin(0).unwrap().into());
+        own.link.scenario.seed += 1;
         assert!(is_worth_keeping(&own));
     }
 

@@ -7,7 +7,7 @@ use super::selection::{about, subject_of};
 use super::ui::{Banner, Ui};
 use switchyard::ids::Seq;
 use switchyard::jobs::table;
-use switchyard::link::Link;
+use switchyard::link::RunLink;
 use switchyard::session::{Departure, Session};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
@@ -20,8 +20,9 @@ pub fn fragment_of(player: &Player, ui: &Ui) -> String {
 }
 
 /// What the fragment carries.
-pub fn link_of(session: &Session, ui: &Ui) -> Link {
-    let mut link = Link::of(session);
+pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
+    let mut shared = RunLink::of(session);
+    let link = &mut shared.link;
     if let Some(race) = &ui.race {
         link.lanes = race.choices.iter().map(|choice| choice.policies.clone()).collect();
         if race.choices.iter().any(|choice| !choice.sets.is_empty()) {
@@ -37,7 +38,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> Link {
         ("jobs", ui.jobs.as_ref().map(|jobs| table::rules_text(&jobs.rules))),
     ];
     link.view = words.into_iter().filter_map(|(key, word)| Some((key.to_owned(), word?))).collect();
-    link
+    shared
 }
 
 /// What a fragment leads to.
@@ -84,7 +85,7 @@ pub fn showing(shown: ViewRequest, player: &Player) -> Ui {
         picture: word("stage").filter(|_| shown.embed.is_none()).map(|word| word == "subject"),
         event: word("event").and_then(|word| word.parse().ok()).map(Seq),
         present: word("present").map(|word| Present { dark: word == "dark", blank: false }),
-        jobs: word("jobs").and_then(|rules| Jobs::of_scenario(session.scenario(), rules)),
+        jobs: word("jobs").and_then(|rules| Jobs::of_config(session.config(), rules)),
         race: shown.lanes.map(Race::of),
         ..Ui::default()
     };

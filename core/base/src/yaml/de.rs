@@ -322,7 +322,7 @@ impl de::Error for ReadError {
     }
 
     fn unknown_field(field: &str, known: &'static [&'static str]) -> Self {
-        Self::nowhere(unknown("field", field, known))
+        Self::unknown_field(field, known)
     }
 
     fn unknown_variant(variant: &str, known: &'static [&'static str]) -> Self {
@@ -334,7 +334,7 @@ impl de::Error for ReadError {
     }
 }
 
-fn unknown(what: &str, word: &str, known: &[&str]) -> String {
+pub(super) fn unknown(what: &str, word: &str, known: &[&str]) -> String {
     format!("there is no {what} {:?}: expected one of {}{}", short(word), known.join(", "), hint(word, known))
 }
 

@@ -1,6 +1,7 @@
 //! The error of reading YAML, with its place and path.
 
 use super::Mark;
+use super::de::unknown;
 use crate::hint::short;
 use std::fmt;
 
@@ -15,17 +16,34 @@ struct Details {
     /// Innermost first.
     path: Vec<String>,
     message: String,
+    /// A field that its map does not have, and those that it has.
+    unknown: Option<(String, &'static [&'static str])>,
 }
 
 impl ReadError {
     #[cold]
     pub fn nowhere(message: impl Into<String>) -> Self {
-        Self(Box::new(Details { mark: None, path: Vec::new(), message: message.into() }))
+        Self(Box::new(Details { mark: None, path: Vec::new(), message: message.into(), unknown: None }))
     }
 
     #[cold]
     pub fn at(mark: Mark, message: impl Into<String>) -> Self {
         Self::nowhere(message).or_at(mark)
+    }
+
+    #[cold]
+    pub(super) fn unknown_field(field: &str, known: &'static [&'static str]) -> Self {
+        let mut error = Self::nowhere(unknown("field", field, known));
+        error.0.unknown = Some((field.to_owned(), known));
+        error
+    }
+
+    /// The same, where an unknown field might also have been one of `more`.
+    pub fn also_expecting(mut self, more: &[&str]) -> Self {
+        if let Some((field, known)) = &self.0.unknown {
+            self.0.message = unknown("field", field, &[known, more].concat());
+        }
+        self
     }
 
     /// The same, at `mark` unless it already has a place.

@@ -48,7 +48,19 @@ fn unread(cx: &Context, used: &Use, param: &str) -> Option<String> {
     Some(format!("it is not read while {other} is {value}"))
 }
 
+/// Why the scenario's own cost of a context switch is never charged, if that is so.
+fn uncharged(cx: &Context) -> Option<&'static str> {
+    if !cx.has_tasks && cx.scenario.batch.is_none() {
+        return Some(NO_TASKS);
+    }
+    let mut queues = cx.uses.iter().filter(|used| used.family == "queue");
+    queues.all(Use::affects_jobs).then_some("the queue discipline shares the processors, or sets its own")
+}
+
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
+    if !cx.additions.context_switch.is_zero() {
+        notes.extend(uncharged(cx).map(|cause| Note::no_effect("context_switch".to_owned(), cause)));
+    }
     for used in cx.uses.iter().filter(|used| !used.is_default()) {
         if let Some(cause) = idle(cx, used) {
             notes.push(Note::no_effect(used.path.clone(), cause));

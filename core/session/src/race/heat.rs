@@ -6,7 +6,7 @@
 use super::divergence::{Difference, Divergence};
 use super::figure::{FIGURES, WORK};
 use super::pairs::{Pairs, Sum};
-use super::setting::{Lane, Refused};
+use super::setting::{LaneConfig, Refused};
 use super::work::Work;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
@@ -47,10 +47,11 @@ pub(super) struct Outcome {
 }
 
 impl Heat {
-    pub fn new(lanes: &[Lane], seed: u64) -> Result<Self, Refused> {
-        let runner = |lane: &Lane| {
-            let scenario = Scenario { seed, ..lane.scenario.clone() };
-            let world = World::new(&scenario).map_err(|problem| Refused::of(lane, problem))?;
+    pub fn new(lanes: &[LaneConfig], seed: u64) -> Result<Self, Refused> {
+        let runner = |lane: &LaneConfig| {
+            let scenario = Scenario { seed, ..lane.config.scenario.clone() };
+            let world = World::from_config(&lane.config.with_scenario(scenario))
+                .map_err(|problem| Refused::of(lane, problem))?;
             Ok(Runner { world, fingerprint: Fingerprint::default(), over: false })
         };
         Ok(Self {
@@ -62,7 +63,7 @@ impl Heat {
     }
 
     /// Goes on for about so many steps of each lane; true when all lanes are over.
-    pub fn advance(&mut self, lanes: &[Lane], steps: u64) -> Result<bool, Refused> {
+    pub fn advance(&mut self, lanes: &[LaneConfig], steps: u64) -> Result<bool, Refused> {
         let Some(leader) = self.runners.iter().position(|runner| !runner.over) else { return Ok(true) };
         let over = self.run(leader, Time::NEVER, steps.max(1));
         self.runners[leader].over = over;
@@ -126,18 +127,19 @@ impl Heat {
     }
 
     /// How much of it is over, 0 to 1.
-    pub fn progress(&self, lanes: &[Lane]) -> f64 {
+    pub fn progress(&self, lanes: &[LaneConfig]) -> f64 {
         let shares = self.runners.iter().zip(lanes).map(|(runner, lane)| match runner.over {
             true => 1.0,
-            false => share(&runner.world, &lane.scenario),
+            false => share(&runner.world, &lane.config.scenario),
         });
         shares.sum::<f64>() / lanes.len() as f64
     }
 
-    pub fn outcome(&self, lanes: &[Lane]) -> Outcome {
-        let figures = |(runner, lane): (&Runner, &Lane)| {
+    pub fn outcome(&self, lanes: &[LaneConfig]) -> Outcome {
+        let figures = |(runner, lane): (&Runner, &LaneConfig)| {
             let (metrics, tally) = (runner.world.metrics(), runner.world.tally());
-            let Work { offered, undone, in_flight, stuck, .. } = Work::at_end(&metrics, &tally, lane.scenario.until);
+            let Work { offered, undone, in_flight, stuck, .. } =
+                Work::at_end(&metrics, &tally, lane.config.scenario.until);
             let work = [offered, undone, in_flight, stuck].map(Some);
             FIGURES[..WORK].iter().map(|figure| figure.of(&metrics, &tally)).chain(work).collect()
         };

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
 use switchyard_consensus::ControlPolicy;
-use switchyard_scenario::{BatchJob, Input, Policies, Problem, Scenario, Step};
+use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenario, Step};
 
 /// How many lanes a race has.
 pub const LANES: RangeInclusive<usize> = 2..=6;
@@ -54,6 +54,16 @@ pub struct Lane {
     pub scenario: Scenario,
 }
 
+/// A lane with all keys of its scenario.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct LaneConfig {
+    /// What is replaced.
+    pub setting: Setting,
+    /// The configuration with that.
+    pub config: RunConfig,
+}
+
 /// Why there is no such race.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refused {
@@ -68,7 +78,7 @@ impl Refused {
         Self { lane: String::new(), problem: Problem { path: String::new(), message: message.into() } }
     }
 
-    pub(super) fn of(lane: &Lane, problem: Problem) -> Self {
+    pub(super) fn of(lane: &LaneConfig, problem: Problem) -> Self {
         Self { lane: lane.setting.name.clone(), problem }
     }
 }
@@ -91,26 +101,42 @@ impl std::error::Error for Refused {}
 /// When there are too few or too many lanes, when a setting does not fit the scenario, and when it would give a lane
 /// other tasks or another end than the scenario has.
 pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused> {
+    let lane = |LaneConfig { setting, config }| match config.additions.is_empty() {
+        true => Ok(Lane { setting, scenario: config.scenario }),
+        false => Err(Refused::all("a lane sets a key that is not supported here")),
+    };
+    lane_configs(&base.clone().into(), settings)?.into_iter().map(lane).collect()
+}
+
+/// The same for all that a scenario file can say.
+///
+/// # Errors
+/// As for [`lanes`].
+pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneConfig>, Refused> {
     if !LANES.contains(&settings.len()) {
         let (few, many) = (LANES.start(), LANES.end());
         return Err(Refused::all(format!("a race has {few} to {many} lanes, not {}", settings.len())));
     }
-    let base = Scenario { expect: BTreeMap::new(), ..base.clone() };
+    let base = base.with_scenario(Scenario { expect: BTreeMap::new(), ..base.scenario.clone() });
     let lane = |setting: &Setting| {
         let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let problem = |problem| Refused { lane: setting.name.clone(), problem };
-        let scenario = match sets.is_empty() {
+        let config = match sets.is_empty() {
             true => base.check().map(|()| base.clone()).map_err(problem)?,
-            false => base.with(&sets).map_err(|error| problem(Problem { path: error.path, message: error.message }))?,
+            false => base
+                .clone()
+                .changed(&sets)
+                .map_err(|error| problem(Problem { path: error.path, message: error.message }))?,
         };
+        let (own, common) = (&config.scenario, &base.scenario);
         let same = [
-            ("workload", scenario.workload == base.workload),
-            ("batch.jobs", jobs(&scenario) == jobs(&base)),
-            ("seed", scenario.seed == base.seed),
-            ("until", scenario.until == base.until),
+            ("workload", own.workload == common.workload && config.additions.workload == base.additions.workload),
+            ("batch.jobs", jobs(own) == jobs(common)),
+            ("seed", own.seed == common.seed),
+            ("until", own.until == common.until),
         ];
         match same.iter().find(|(_, same)| !same) {
-            None => Ok(Lane { setting: setting.clone(), scenario }),
+            None => Ok(LaneConfig { setting: setting.clone(), config }),
             Some((path, _)) => {
                 let message = "the lanes of a race have the same tasks for the same time: set this for all of them";
                 Err(problem(Problem { path: (*path).to_owned(), message: message.to_owned() }))
@@ -204,13 +230,13 @@ impl Setting {
     }
 }
 
-fn keep_policies(lanes: &mut [Lane]) {
+fn keep_policies(lanes: &mut [LaneConfig]) {
     for Replaceable { path, is_alike, is_replaced } in REPLACEABLE {
-        let first = &lanes[0].scenario.policies;
-        let differs = lanes.iter().any(|lane| !is_alike(first, &lane.scenario.policies));
-        for Lane { setting, scenario } in &mut *lanes {
+        let first = &lanes[0].config.scenario.policies;
+        let differs = lanes.iter().any(|lane| !is_alike(first, &lane.config.scenario.policies));
+        for LaneConfig { setting, config } in &mut *lanes {
             if setting.sets(path) || (differs && setting.sets_all_policies()) {
-                scenario.script.retain(|Step { input, .. }| !is_replaced(input));
+                config.scenario.script.retain(|Step { input, .. }| !is_replaced(input));
             }
         }
     }

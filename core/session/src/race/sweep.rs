@@ -7,12 +7,12 @@
 use super::estimate::Estimate;
 use super::heat::share;
 use super::load::{load, scaled};
-use super::setting::{self, Lane, Refused, Setting};
+use super::setting::{self, LaneConfig, Refused, Setting};
 use super::work::{Work, shortfalls};
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 use switchyard_base::clock::Time;
-use switchyard_scenario::{Problem, Scenario};
+use switchyard_scenario::{Problem, RunConfig, Scenario};
 use switchyard_world::world::World;
 
 /// The default number of loads in a sweep.
@@ -94,7 +94,7 @@ pub struct Crossing {
 
 /// A sweep that goes on when it is told to.
 pub struct Sweep {
-    lanes: Vec<Lane>,
+    lanes: Vec<LaneConfig>,
     /// The first lane's load as its scenario is written.
     own: f64,
     rhos: Vec<f64>,
@@ -164,9 +164,17 @@ impl Sweep {
     /// # Errors
     /// As for [`super::Race::new`], and when a scenario has no load that could be changed.
     pub fn new(base: &Scenario, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Self, Refused> {
+        Self::from_config(&base.clone().into(), settings, rhos, seeds)
+    }
+
+    /// The same for all that a scenario file can say.
+    ///
+    /// # Errors
+    /// As for [`Sweep::new`].
+    pub fn from_config(base: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Self, Refused> {
         setting::check_seeds(seeds)?;
-        let lanes = setting::lanes(base, settings)?;
-        let own = load(&lanes[0].scenario).map_err(|problem| Refused { lane: String::new(), problem })?;
+        let lanes = setting::lane_configs(base, settings)?;
+        let own = load(&lanes[0].config.scenario).map_err(|problem| Refused { lane: String::new(), problem })?;
         let rhos = check(rhos)?;
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();
         let curves = Curves { lanes: names, seeds, points: Vec::new() };
@@ -201,7 +209,7 @@ impl Sweep {
         let one = |run: usize, tell: &dyn Fn(f64)| {
             let mut world = world(lanes, own, rhos, seeds, run)?;
             while !world.run_some(Time::NEVER, super::STEPS, &mut ()) {
-                tell(share(&world, &lanes[run % lanes.len()].scenario));
+                tell(share(&world, &lanes[run % lanes.len()].config.scenario));
             }
             outcome(&world, &lanes[run % lanes.len()])
         };
@@ -215,7 +223,7 @@ impl Sweep {
     /// How much of the sweep is over, 0 to 1.
     pub fn progress(&self) -> f64 {
         let lane = &self.lanes[self.run % self.lanes.len()];
-        let current = self.world.as_ref().map_or(0.0, |world| share(world, &lane.scenario));
+        let current = self.world.as_ref().map_or(0.0, |world| share(world, &lane.config.scenario));
         (self.run as f64 + current) / (self.rhos.len() * self.curves.seeds as usize * self.lanes.len()) as f64
     }
 
@@ -242,23 +250,23 @@ impl Sweep {
 }
 
 /// The world of a run of a sweep, at its start. `own` is the load of the first lane as its scenario is written.
-fn world(lanes: &[Lane], own: f64, rhos: &[f64], seeds: u32, run: usize) -> Result<World, Refused> {
+fn world(lanes: &[LaneConfig], own: f64, rhos: &[f64], seeds: u32, run: usize) -> Result<World, Refused> {
     let (lane, run) = (&lanes[run % lanes.len()], run / lanes.len());
     let (seed, rho) = (run % seeds as usize, rhos[run / seeds as usize]);
     let at_rho = |problem: Problem| {
         Refused::of(lane, Problem { message: format!("at load {rho}: {}", problem.message), ..problem })
     };
-    let mut scenario = scaled(&lane.scenario, rho / own).map_err(at_rho)?;
+    let mut scenario = scaled(&lane.config.scenario, rho / own).map_err(at_rho)?;
     scenario.seed = scenario.seed.wrapping_add(seed as u64);
-    World::new(&scenario).map_err(at_rho)
+    World::from_config(&lane.config.with_scenario(scenario)).map_err(at_rho)
 }
 
-fn outcome(world: &World, lane: &Lane) -> Result<Outcome, Refused> {
+fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, Refused> {
     world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
     let (metrics, tally) = (world.metrics(), world.tally());
     let done = |value: f64| (metrics.all.tasks > 0).then_some(value);
     let turnaround = metrics.all.turnaround;
-    let work = Work::at_end(&metrics, &tally, lane.scenario.until);
+    let work = Work::at_end(&metrics, &tally, lane.config.scenario.until);
     Ok((tally.completed, [done(turnaround.mean), done(turnaround.p99)], work))
 }
 

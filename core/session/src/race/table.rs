@@ -4,7 +4,7 @@ use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
 use super::figure::FIGURES;
 use super::heat::{NamedDifference, Outcome};
-use super::setting::{Lane, Setting};
+use super::setting::{LaneConfig, Setting};
 use super::work::{Work, shortfalls};
 
 /// The table of a race.
@@ -65,8 +65,8 @@ impl Row {
 }
 
 impl Table {
-    pub(super) fn new(lanes: &[Lane], outcomes: &[Outcome]) -> Self {
-        let row = |(place, lane): (usize, &Lane)| Row {
+    pub(super) fn new(lanes: &[LaneConfig], outcomes: &[Outcome]) -> Self {
+        let row = |(place, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
             figures: (0..FIGURES.len()).map(|figure| over(outcomes, place, figure)).collect(),
             best: Vec::new(),

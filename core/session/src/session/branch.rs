@@ -7,7 +7,7 @@ use super::tree::BranchId;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Problem, Scenario, Step};
+use switchyard_scenario::{Problem, RunConfig, Step};
 use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink, Trace};
 use switchyard_world::view::{Span, View};
 use switchyard_world::world::World;
@@ -31,8 +31,8 @@ pub(super) struct Moment {
 
 impl Moment {
     /// The start of a scenario.
-    pub fn start(scenario: &Scenario) -> Result<Self, Problem> {
-        Ok(Self { world: crate::start::world(scenario)?, fingerprint: Fingerprint::default() })
+    pub fn start(config: &RunConfig) -> Result<Self, Problem> {
+        Ok(Self { world: crate::start::world_of_config(config)?, fingerprint: Fingerprint::default() })
     }
 
     pub fn place(&self) -> Place {

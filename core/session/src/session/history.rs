@@ -10,7 +10,7 @@ use super::{EVENTS_MAX, Session};
 use std::collections::VecDeque;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
-use switchyard_scenario::{Input, Scenario, Step};
+use switchyard_scenario::{Input, RunConfig, Step};
 
 /// The most things that can be undone; the oldest is forgotten first.
 pub const UNDO_MAX: usize = 100;
@@ -62,7 +62,7 @@ impl History {
 #[derive(Clone)]
 pub(super) struct Outline {
     pub run: u32,
-    pub scenario: Rc<Scenario>,
+    pub config: Rc<RunConfig>,
     pub lines: Vec<Line>,
     pub current: BranchId,
     pub place: Place,
@@ -132,7 +132,7 @@ impl Session {
         };
         Outline {
             run: self.run,
-            scenario: Rc::clone(&self.scenario),
+            config: Rc::clone(&self.config),
             lines: self.branches.iter().map(line).collect(),
             current: self.branch(),
             place: self.moment.place(),
@@ -144,7 +144,7 @@ impl Session {
         let mut known: Vec<_> = self.history.shelf.drain(..).collect();
         known.extend(old.into_iter().map(|branch| (self.run, branch)));
         self.run = outline.run;
-        self.scenario = outline.scenario;
+        self.config = outline.config;
         // First those that are as they were, so that none of them is given away.
         let mut take = |line: &Line| {
             let same = |(run, branch): &(u32, Branch)| {
@@ -179,7 +179,7 @@ impl Session {
         match nearest {
             Some(nearest) => nearest.with_inputs(line.id, edition, line.inputs.clone(), Time::NEVER).0,
             None => {
-                let start = Moment::start(&self.scenario).expect("it ran before");
+                let start = Moment::start(&self.config).expect("it ran before");
                 let mut branch = Branch::new(line.id, edition, start, self.events);
                 branch.inputs.clone_from(&line.inputs);
                 branch

@@ -8,7 +8,7 @@ use std::fmt;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Problem, Scenario, Step};
+use switchyard_scenario::{Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::Fingerprint;
 
 /// The most hashes that are kept of a branch.
@@ -145,7 +145,11 @@ impl Session {
     /// # Errors
     /// The first thing that is wrong with the scenario; or the moment is too far to simulate.
     pub fn with_tree(scenario: Scenario, tree: Tree, at: Time) -> Result<Self, Problem> {
-        let mut session = Self::new(scenario)?;
+        Self::from_config_and_tree(scenario.into(), tree, at)
+    }
+
+    pub(crate) fn from_config_and_tree(config: RunConfig, tree: Tree, at: Time) -> Result<Self, Problem> {
+        let mut session = Self::from_config(config)?;
         // What is done follows a known moment, and there is none before the first.
         if let Some(place) =
             tree.branches.iter().position(|branch| branch.inputs.iter().any(|step| step.at == Time::ZERO))
@@ -166,9 +170,9 @@ impl Session {
         });
         let lines = lines.collect::<Vec<_>>();
         session.next = Numbers { branch: id(lines.len()).0, ..session.next };
-        let scenario = Rc::clone(&session.scenario);
+        let config = Rc::clone(&session.config);
         let place = Place { steps: 0, now: Time::ZERO };
-        session.become_again(Outline { run: session.run, scenario, lines, current: id(tree.present), place });
+        session.become_again(Outline { run: session.run, config, lines, current: id(tree.present), place });
         if !session.advance(at.min(session.until()), OPENING_STEPS) {
             let message = format!("{at} takes more than {} million steps to reach", OPENING_STEPS / 1_000_000);
             return Err(Problem { path: "at".to_owned(), message });

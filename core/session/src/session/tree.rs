@@ -7,7 +7,7 @@ use std::rc::Rc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
-use switchyard_scenario::{Input, Problem, Scenario, Step};
+use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 
 /// The most branches of a session; the oldest that is neither the first nor the present one goes first.
 pub const BRANCHES_MAX: usize = 16;
@@ -147,7 +147,15 @@ impl Session {
     /// # Errors
     /// The first thing that is wrong with the scenario; nothing changed then.
     pub fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
-        let moment = Moment::start(&scenario)?;
+        self.replace_config(scenario.into())
+    }
+
+    /// The same for all that a scenario file can say.
+    ///
+    /// # Errors
+    /// As for [`Session::replace`].
+    pub fn replace_config(&mut self, config: RunConfig) -> Result<(), Problem> {
+        let moment = Moment::start(&config)?;
         self.remember(UserAction::Edited);
         self.compare(None);
         let first = Branch::new(BranchId(0), self.next.edition(), moment.clone(), self.events);
@@ -156,7 +164,7 @@ impl Session {
         self.run = self.next.run;
         self.next.run += 1;
         self.next.branch = self.next.branch.max(1);
-        self.scenario = Rc::new(scenario);
+        self.config = Rc::new(config);
         self.current = 0;
         self.moment = moment;
         Ok(())

@@ -112,7 +112,7 @@ impl Session {
     pub fn names(&self) -> Names<'_> {
         let view = self.view();
         let workers = view.workers.into_iter().map(|worker| worker.name);
-        self.scenario.names().and(workers, view.control.into_iter().map(|node| node.name))
+        self.scenario().names().and(workers, view.control.into_iter().map(|node| node.name))
     }
 
     /// Goes to the moment right after an event, which must be known or lie in the past.

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::{fs, io};
 use switchyard::cluster::is_manifest_name;
 use switchyard::import::{self, Format, Imported};
-use switchyard::scenario::{Scenario, TEXT_LIMIT};
+use switchyard::scenario::{RunConfig, TEXT_LIMIT};
 
 /// How deep folders are searched: links may lead in circles.
 const DEPTH_MAX: usize = 6;
@@ -105,7 +105,7 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
             let text = import::text(&bytes(&path)?).with_context(|| name(&path))?.into_owned();
             size += text.len();
             ensure!(size <= TEXT_LIMIT, "the files have more than {} MB in all", TEXT_LIMIT / 1_000_000);
-            let is_known = |format: &Format| *format != Format::Scenario || Scenario::read(&text).is_ok();
+            let is_known = |format: &Format| *format != Format::Scenario || RunConfig::is_readable(&text);
             let format = import::format_of(&path, &text).filter(is_known);
             if text.lines().map(str::trim).any(|line| !line.is_empty() && !line.starts_with('#') && line != "---") {
                 read.push(File { is_named: path == *source, path, text, format });

@@ -25,7 +25,7 @@ pub struct Run {
     pub stopped: bool,
     /// True when only its output depends on the rest of the run: then it stops with the reader of that.
     pub is_only_output: bool,
-    pub keeper: Option<StoreWriter>,
+    pub store_writer: Option<StoreWriter>,
     pub watch: Watch,
 }
 
@@ -130,11 +130,11 @@ impl Run {
     /// At most so many steps; true when nothing was left to do until `to`.
     fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
         backlog::check(&self.world)?;
-        let Some(keeper) = &mut self.keeper else {
+        let Some(store_writer) = &mut self.store_writer else {
             return Ok(self.world.run_some(to, steps, &mut self.fingerprint.before(sink)));
         };
-        let arrived = self.world.run_some(to, steps, &mut self.fingerprint.before(&mut (sink, &mut *keeper)));
-        keeper.pause(&self.world, self.fingerprint)?;
+        let arrived = self.world.run_some(to, steps, &mut self.fingerprint.before(&mut (sink, &mut *store_writer)));
+        store_writer.pause(&self.world, self.fingerprint)?;
         Ok(arrived)
     }
 }

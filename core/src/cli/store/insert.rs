@@ -5,13 +5,14 @@ use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Result, TransactionBehavior, params_from_iter};
 use std::ops::Range;
 use switchyard::export::database::{Batch, Cell, Origin, Reached, Table};
+use switchyard::scenario::Additions;
 
 /// Rows of one statement: SQLite then opens the table once for all of them.
 const AT_ONCE: usize = 32;
 
 /// Adds a run, as unfinished; its number.
-pub fn run(db: &mut Connection, origin: &Origin) -> Result<i64> {
-    let batch = origin.batch(&Reached::start());
+pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Result<i64> {
+    let batch = origin.batch_with(additions, &Reached::start());
     let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let run = Owner::Run.next_number(&change)?;
     tables(&change, run, &batch)?;

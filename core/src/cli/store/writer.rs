@@ -8,6 +8,7 @@ use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 use switchyard::export::database::{Batch, End, Origin, Reached, Recorder};
+use switchyard::scenario::Additions;
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
@@ -35,9 +36,9 @@ struct Writer {
 
 impl StoreWriter {
     /// Adds a run to the database, as unfinished.
-    pub fn begin(file: &Path, origin: &Origin) -> Result<Self> {
+    pub fn begin(file: &Path, origin: &Origin, additions: &Additions) -> Result<Self> {
         let mut db = super::create(file)?;
-        let run = insert::run(&mut db, origin).with_context(|| file.display().to_string())?;
+        let run = insert::run(&mut db, origin, additions).with_context(|| file.display().to_string())?;
         let (batches, waiting) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG);
         let (back, emptied) = mpsc::channel();
         let write = move || {

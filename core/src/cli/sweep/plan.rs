@@ -11,7 +11,7 @@ use std::fmt;
 use std::path::Path;
 use switchyard::export::database::{Design, SETTINGS_MAX, Stop};
 use switchyard::race::{self, FIGURES, Figure, Setting};
-use switchyard::scenario::{self, Scenario};
+use switchyard::scenario::{self, RunConfig};
 
 /// The allowance for the result of a trial, and for a listed task in the scenario of a setting, in bytes.
 const KEPT: u64 = 1_000;
@@ -42,7 +42,7 @@ pub struct Sweep {
     /// As YAML, with what the plan sets for all.
     pub scenario: String,
     /// By setting.
-    pub scenarios: Vec<Scenario>,
+    pub configs: Vec<RunConfig>,
     pub figures: Vec<&'static Figure>,
     pub notes: Vec<notes::LaneNote>,
     plan: Plan,
@@ -85,9 +85,9 @@ impl Sweep {
         let mut settings = settings(&plan.vary).context("vary")?;
         settings.iter_mut().try_for_each(|setting| scripts::inline(setting, &mut read)).context("vary")?;
         let sets: Vec<_> = files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
-        let input::LoadedScenario { scenario: base, mut notes, .. } =
+        let input::LoadedScenario { config: base, mut notes, .. } =
             columns.scenario(source, &sets).context("scenario")?;
-        let title = [&plan.title, &base.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
+        let title = [&plan.title, &base.scenario.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
         // The design has the released keys, so that both spellings are the same sweep.
         let released = |name: &String| figure(name).map_or_else(|_| name.clone(), |it| it.key.to_owned());
         let keys: Vec<_> = plan.figures.iter().map(released).collect();
@@ -96,20 +96,21 @@ impl Sweep {
             version: env!("CARGO_PKG_VERSION").to_owned(),
             settings,
             figures: if keys.is_empty() { vec!["turnaround_mean".to_owned()] } else { keys },
-            first_seed: base.seed.to_string(),
+            first_seed: base.scenario.seed.to_string(),
             seeds: plan.seeds,
             stop: plan.stop,
         };
         design.check().map_err(anyhow::Error::msg)?;
-        let tasks: usize = base.workload.iter().map(|source| source.tasks.len()).sum();
+        let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
         memory::allow((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * KEPT);
         let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
         let under = |setting: &Setting| under(&base, setting).with_context(|| format!("vary: {}", setting.name));
-        let scenarios = design.settings.iter().map(under).collect::<Result<Vec<_>>>()?;
-        notes.extend(scripts::replaced(files, scenarios.iter()));
-        notes.extend(scripts::silenced(scenarios.iter()));
-        let notes = notes::of_lanes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&scenarios));
-        Ok(Self { design, scenario: base.to_yaml(), scenarios, figures, notes, plan })
+        let configs = design.settings.iter().map(under).collect::<Result<Vec<_>>>()?;
+        let scenarios = configs.iter().map(|config| &config.scenario);
+        notes.extend(scripts::replaced(files, scenarios.clone()));
+        notes.extend(scripts::silenced(scenarios));
+        let notes = notes::of_lanes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&configs));
+        Ok(Self { design, scenario: base.to_yaml(), configs, figures, notes, plan })
     }
 }
 
@@ -158,14 +159,15 @@ fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
 }
 
 /// As in a race, the script does not replace a policy that the setting is about.
-fn under(base: &Scenario, setting: &Setting) -> Result<Scenario> {
-    let mut scenario = if setting.sets.is_empty() { base.clone() } else { base.with(&pairs(setting))? };
+fn under(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
+    let mut config = if setting.sets.is_empty() { base.clone() } else { base.clone().changed(&pairs(setting))? };
+    let scenario = &mut config.scenario;
     let mut policies = setting.clone();
     policies.sets.retain(|(path, _)| path.starts_with("policies."));
     if !scenario.script.is_empty() {
-        scenario.script = race::lanes(&scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
+        scenario.script = race::lanes(scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
     }
-    Ok(scenario)
+    Ok(config)
 }
 
 /// A map in the order in which it is written.

@@ -14,7 +14,6 @@ use std::time::Duration;
 use switchyard::clock::Time;
 use switchyard::expect;
 use switchyard::race::Work;
-use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
@@ -79,10 +78,11 @@ pub fn run(
 
 /// `None` when the sweep is over before the trial is.
 fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Result<Option<Trial>> {
-    let scenario = Scenario { seed, ..sweep.scenarios[setting].clone() };
+    let mut config = sweep.configs[setting].clone();
+    config.scenario.seed = seed;
     let named = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
-    let mut world = World::new(&scenario).with_context(named)?;
-    backlog::check_offered(&scenario).with_context(named)?;
+    let mut world = World::from_config(&config).with_context(named)?;
+    backlog::check_offered(&config.scenario).with_context(named)?;
     let mut fingerprint = Fingerprint::default();
     while !world.run_some(Time::NEVER, STEPS, &mut fingerprint) {
         if is_over.load(Relaxed) {
@@ -92,7 +92,7 @@ fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Resu
     }
     world.check_scripts().with_context(named)?;
     let view = world.view();
-    let claims = expect::claims(&scenario, &view, &world);
+    let claims = expect::claims(&config.scenario, &view, &world);
     let unmet: Vec<_> = claims.iter().filter(|claim| !claim.is_met()).map(ToString::to_string).collect();
     // SQLite keeps neither NaN nor the sign of zero, and a trial has to read back as it was.
     let storable = |value: f64| value.is_finite().then_some(value + 0.0);

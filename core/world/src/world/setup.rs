@@ -3,6 +3,7 @@
 use super::scripts::share_names;
 use crate::world::clients::keys::{KeyNames, TaskKey};
 use crate::world::containers::services::ServiceSetup;
+use crate::world::workers::io::IoPlan;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -13,7 +14,7 @@ use switchyard_base::order::sort_by_key;
 use switchyard_policies::balance::geoproximity::{EARTH_KM, central_angle};
 use switchyard_policies::place::Outline;
 use switchyard_policies::predict::Features;
-use switchyard_scenario::{Arrivals, Batch, Io, Policies, Scenario, Source, TaskSpec, TaskTraits};
+use switchyard_scenario::{Additions, Arrivals, Batch, IoBurst, Policies, Scenario, Source, TaskSpec, TaskTraits};
 
 pub(in crate::world) struct Setup {
     pub until: Time,
@@ -36,6 +37,8 @@ pub(in crate::world) struct Setup {
     /// By region: latitude and longitude.
     places: Vec<Option<[f64; 2]>>,
     pub sources: Vec<SourceSetup>,
+    /// The I/O bursts of each task that lists some.
+    pub bursts: Vec<Vec<IoBurst>>,
     pub services: Vec<ServiceSetup>,
     /// Which of the tasks written out wait for which.
     pub graph: Option<Graph>,
@@ -96,14 +99,14 @@ pub(in crate::world) struct Traits {
     pub estimate: Option<Duration>,
     pub weight: u32,
     pub period: Option<Duration>,
-    pub io: Option<Io>,
+    pub io: IoPlan,
     pub tenant: TenantId,
     pub region: RegionId,
     pub key: TaskKey,
 }
 
 impl Setup {
-    pub fn new(scenario: &Scenario) -> Result<Self, String> {
+    pub fn new(scenario: &Scenario, additions: &Additions) -> Result<Self, String> {
         let mut setup = Self {
             until: scenario.until.unwrap_or(Time::NEVER),
             seed: scenario.seed,
@@ -118,6 +121,7 @@ impl Setup {
             distances: Vec::new(),
             places: Vec::new(),
             sources: Vec::new(),
+            bursts: Vec::new(),
             services: ServiceSetup::all(scenario)?,
             graph: scenario.graph().map_err(|(.., message)| message)?,
             vertices: Vec::new(),
@@ -131,7 +135,7 @@ impl Setup {
         };
         setup.read_regions(scenario);
         for source in &scenario.workload {
-            let source = setup.source(source)?;
+            let source = setup.source(source, additions)?;
             setup.sources.push(source);
         }
         if let Some(batch) = &scenario.batch {
@@ -198,7 +202,7 @@ impl Setup {
             estimate: traits.estimate.or(defaults.estimate),
             weight: traits.weight.unwrap_or(defaults.weight),
             period: traits.period.or(defaults.period),
-            io: traits.io.or(defaults.io),
+            io: traits.io.map_or(defaults.io, IoPlan::Periodic),
             tenant: tenant.unwrap_or(defaults.tenant),
             region: traits.region.map_or(defaults.region, |name| self.region(Some(name))),
             key: traits.key.and_then(|name| self.keys.find(name)).unwrap_or(defaults.key),
@@ -270,7 +274,7 @@ impl Setup {
         (listed.class, listed)
     }
 
-    fn source(&mut self, source: &Source) -> Result<SourceSetup, String> {
+    fn source(&mut self, source: &Source, additions: &Additions) -> Result<SourceSetup, String> {
         let class = ClassId(intern(&mut self.classes, &source.class));
         for own in source.tasks.iter().filter_map(|task| task.class.as_ref()) {
             intern(&mut self.classes, own);
@@ -301,6 +305,13 @@ impl Setup {
             (Some(_), None) => return Err(format!("class {}: arrivals need a service distribution", source.class)),
             (None, _) => None,
         };
+        let mut plans = BTreeMap::new();
+        for (index, own) in additions.workload.get(self.sources.len()).iter().flat_map(|own| &own.tasks).enumerate() {
+            if !own.io_bursts.is_empty() {
+                plans.insert(index, IoPlan::Bursts(self.bursts.len()));
+                self.bursts.push(own.io_bursts.clone());
+            }
+        }
         let class_of = |task: &TaskSpec| {
             let own = task.class.as_ref().and_then(|own| self.classes.iter().position(|known| known == own));
             own.map_or(class, |place| ClassId(place as u16))
@@ -312,7 +323,8 @@ impl Setup {
             class: class_of(task),
             arrival: task.arrival,
             work: task.work,
-            traits: self.traits(task.traits(), traits),
+            traits: self
+                .traits(task.traits(), Traits { io: plans.get(&place).copied().unwrap_or(traits.io), ..traits }),
             output: (task.output * 1_000.0 + 0.5) as u64,
         });
         let mut listed: Vec<_> = listed.collect();
@@ -335,7 +347,7 @@ impl Traits {
         estimate: None,
         weight: 1,
         period: None,
-        io: None,
+        io: IoPlan::Never,
         tenant: TenantId(0),
         region: RegionId(0),
         key: TaskKey::Own,

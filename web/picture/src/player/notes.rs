@@ -17,7 +17,7 @@ impl Notes {
         let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
         let key = Some((run, session.edition(), due, session.world().skipped_steps().len()));
         if self.key != key {
-            *self = Self { key, notes: session.world().notes_after(scenario.notes_at(now, inputs)).into() };
+            *self = Self { key, notes: session.world().notes_after(session.config().notes_at(now, inputs)).into() };
         }
         Rc::clone(&self.notes)
     }

@@ -26,7 +26,7 @@ impl Player {
             return;
         }
         let settings = of_protocols(session.scenario());
-        let lanes = if settings.is_empty() { None } else { Lanes::of(&session.to_scenario(), &settings).ok() };
+        let lanes = if settings.is_empty() { None } else { Lanes::of(&session.to_config(), &settings).ok() };
         self.protocols = lanes.map(|lanes| Protocols {
             lanes: match known {
                 Some(known) => lanes.after(&known.lanes),

@@ -4,7 +4,7 @@ use super::{BATCH, Player};
 use crate::speed::TimeRemainder;
 use switchyard::clock::Time;
 use switchyard::hint;
-use switchyard::link::Link;
+use switchyard::link::RunLink;
 use switchyard::session::{Departure, Mark};
 
 /// The steps of a scripted run that a seek takes at once.
@@ -20,11 +20,12 @@ pub(super) struct Claim {
 
 impl Player {
     /// The run of a link, at its moment or on the way there.
-    pub(crate) fn open(mut link: Link) -> Result<Self, String> {
+    pub(crate) fn open(mut shared: RunLink) -> Result<Self, String> {
+        let link = &mut shared.link;
         let (at, marks, engine) = (link.at, std::mem::take(&mut link.marks), hint::short(&link.engine));
         let claim = link.fingerprint.take().map(|hash| Claim { at, hash, marks, engine });
         let later = link.has_script().then(|| std::mem::take(&mut link.at));
-        let mut player = Self::with(link.open().map_err(|problem| problem.to_string())?.0);
+        let mut player = Self::with(shared.open().map_err(|problem| problem.to_string())?.0);
         if let Some(at) = later {
             player.seek(at);
         }
@@ -74,6 +75,7 @@ impl Player {
 mod tests {
     use super::*;
     use switchyard::builtin;
+    use switchyard::link::Link;
     use switchyard::script::{Role, Script};
 
     #[test]

@@ -12,7 +12,7 @@ use switchyard::place::Place;
 use switchyard::queue::Queue;
 use switchyard::race::Work;
 use switchyard::retry::Retry;
-use switchyard::scenario::{Policies, Scenario, from_text};
+use switchyard::scenario::{Policies, RunConfig, Scenario, from_text};
 use switchyard::script::{Fault, Role};
 use switchyard::session::Session;
 use switchyard::view::TaskPhase;
@@ -73,7 +73,7 @@ pub struct Row {
     pub who: ScheduleAuthor,
     /// `None` until it is known.
     pub outcome: Option<Outcome>,
-    scenario: Rc<Scenario>,
+    config: Rc<RunConfig>,
 }
 
 /// A figure of a whole run, of which less is better.
@@ -174,29 +174,29 @@ pub struct Rivals {
 
 impl Rivals {
     /// Begins a comparison. Rows of an `earlier` one are kept where their scenario is the same, so an edit costs 1 run.
-    pub fn new(scenario: &Scenario, role: Role, earlier: Option<&Self>) -> Self {
-        let known = |who: ScheduleAuthor, scenario: &Scenario| {
+    pub fn new(config: &RunConfig, role: Role, earlier: Option<&Self>) -> Self {
+        let known = |who: ScheduleAuthor, config: &RunConfig| {
             let rows = &earlier.filter(|earlier| earlier.role == role)?.rows;
-            rows.iter().find(|row| row.who == who && *row.scenario == *scenario).cloned()
+            rows.iter().find(|row| row.who == who && *row.config == *config).cloned()
         };
-        let row = |who, scenario: Scenario| {
-            known(who, &scenario).unwrap_or_else(|| Row { who, outcome: None, scenario: Rc::new(scenario) })
+        let row = |who, config: RunConfig| {
+            known(who, &config).unwrap_or_else(|| Row { who, outcome: None, config: Rc::new(config) })
         };
         let builtin = keys(role).iter().filter_map(|key| {
-            let mut scenario = scenario.clone();
-            scenario.policies = under(&scenario.policies, role, key)?;
-            Some(row(ScheduleAuthor::Builtin(key), scenario))
+            let mut config = config.clone();
+            config.scenario.policies = under(&config.scenario.policies, role, key)?;
+            Some(row(ScheduleAuthor::Builtin(key), config))
         });
-        let mut rows: Vec<_> = [row(ScheduleAuthor::Own, scenario.clone())].into_iter().chain(builtin).collect();
-        rows.extend(rows.get(1).and_then(|plainest| known(ScheduleAuthor::Optimum, &plainest.scenario)));
+        let mut rows: Vec<_> = [row(ScheduleAuthor::Own, config.clone())].into_iter().chain(builtin).collect();
+        rows.extend(rows.get(1).and_then(|plainest| known(ScheduleAuthor::Optimum, &plainest.config)));
         Self { role, rows, running: None }
     }
 
     /// Runs until `enough`; true when every row has its outcome.
     pub fn work(&mut self, mut enough: impl FnMut() -> bool) -> bool {
         while let Some(place) = self.rows.iter().position(|row| row.outcome.is_none()) {
-            let scenario = Rc::clone(&self.rows[place].scenario);
-            let begun = || Some((Session::keeping(Scenario::clone(&scenario), EVENTS_KEPT).ok()?, 0));
+            let config = Rc::clone(&self.rows[place].config);
+            let begun = || Some((Session::from_config_keeping(RunConfig::clone(&config), EVENTS_KEPT).ok()?, 0));
             let Some((mut session, steps)) = self.running.take().or_else(begun) else {
                 // The scenario does not allow this policy.
                 self.rows.remove(place);
@@ -206,7 +206,7 @@ impl Rivals {
                 let outcome = outcome(&session, self.role);
                 let is_plain = self.role == Role::Queue && self.rows[place].who == ScheduleAuthor::Builtin("fcfs");
                 let best = is_plain.then(|| optimum(&session, &outcome)).flatten();
-                self.rows.extend(best.map(|best| Row { who: ScheduleAuthor::Optimum, outcome: Some(best), scenario }));
+                self.rows.extend(best.map(|best| Row { who: ScheduleAuthor::Optimum, outcome: Some(best), config }));
                 self.rows[place].outcome = Some(outcome);
             } else if steps >= STEPS_MAX {
                 self.rows[place].outcome = Some(Outcome::TooLong);

@@ -108,7 +108,7 @@ mod tests {
     use switchyard::script::{Role, Script};
 
     fn finished(scenario: &Scenario, role: Role, source: &str) -> Rivals {
-        let mut rivals = Rivals::new(&scenario.scripted(role, Script::new(source)), role, None);
+        let mut rivals = Rivals::new(&scenario.scripted(role, Script::new(source)).into(), role, None);
         assert!(rivals.verdict(Lang::En).is_none() && rivals.work(|| false));
         rivals
     }
@@ -174,7 +174,7 @@ mod tests {
     fn an_edit_runs_only_the_script_again() {
         switchyard_script::install();
         let scenario = sample(Role::Queue).0.scripted(Role::Queue, Script::new("fn key(task, now) { 1 }"));
-        let again = Rivals::new(&scenario, Role::Queue, Some(&queue("task.work")));
+        let again = Rivals::new(&scenario.into(), Role::Queue, Some(&queue("task.work")));
         let known: Vec<_> = again.rows.iter().map(|row| row.outcome.is_some()).collect();
         assert_eq!(known, [false, true, true, true, true]);
     }

@@ -7,16 +7,18 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 use std::io;
+use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::export::gantt::Bars;
 use switchyard::export::metrics;
 use switchyard::export::ndjson::Lines;
 use switchyard::export::shiviz::Clocks;
 use switchyard::export::tasks::Table;
+use switchyard::link::RunLink;
 use switchyard::session::Session;
+use switchyard::session::Tree;
 use switchyard::trace::Sink;
 use switchyard::world::World;
-use switchyard::{builtin, link};
 use switchyard_database::{SaveFailure, save};
 use switchyard_diagram::svg::ColourScheme;
 
@@ -109,9 +111,11 @@ impl Order {
     }
 
     fn session(&self) -> Result<(Session, Time), String> {
-        let link = link::decode(&self.run).map_err(|error| error.to_string())?;
-        let session = Session::with_inputs(link.scenario.clone(), link.inputs().to_vec());
-        Ok((session.map_err(|problem| problem.to_string())?, link.at))
+        let mut shared = RunLink::decode(&self.run).map_err(|error| error.to_string())?;
+        let link = &mut shared.link;
+        (link.tree, link.fingerprint) = (Tree::lone(link.inputs().to_vec()), None);
+        let at = std::mem::take(&mut link.at);
+        Ok((shared.open().map_err(|problem| problem.to_string())?.0, at))
     }
 
     fn request(self) -> Result<Request, String> {
@@ -136,8 +140,8 @@ const STEPS: u64 = 1_000;
 
 /// The data of a run until `at`.
 fn written(data: Data, session: &Session, at: Time, lang: Lang) -> io::Result<String> {
-    let scenario = session.to_scenario();
-    let mut world = World::new(&scenario).map_err(|problem| io::Error::other(problem.to_string()))?;
+    let config = session.to_config();
+    let mut world = World::from_config(&config).map_err(|problem| io::Error::other(problem.to_string()))?;
     let mut out = Vec::new();
     match data {
         Data::Events => {
@@ -166,7 +170,7 @@ fn written(data: Data, session: &Session, at: Time, lang: Lang) -> io::Result<St
             clocks.write(&world, &mut out)?;
         }
         Data::Database => {
-            return match save(builtin::key_of(&scenario).unwrap_or("page"), &scenario, at) {
+            return match save(config.as_scenario().and_then(builtin::key_of).unwrap_or("page"), &config, at) {
                 Ok(file) => Ok(STANDARD.encode(file)),
                 Err(SaveFailure::Scenario(problem)) => Err(io::Error::other(problem.to_string())),
                 Err(SaveFailure::TooLong) => Err(io::Error::other(lang.translate(Text::DatabaseTooLong))),
@@ -191,7 +195,7 @@ mod tests {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(4_000_000));
         Order {
-            run: link::encode(session.scenario(), session.inputs(), session.now(), None),
+            run: RunLink::of_branch(&session, session.now(), None).encode(),
             what: what.to_owned(),
             lang: "en".to_owned(),
             colour_scheme: "light".to_owned(),

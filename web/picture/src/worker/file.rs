@@ -3,10 +3,9 @@
 //! The page has the core's reader of scenarios anyway, but that one is for texts of up to 10 MB. So listed tasks, of which a log
 //! has millions, travel beside the scenario.
 
-use crate::library::{OpenError, Opened};
+use crate::library::{Contents, OpenError, Opened};
 use serde::{Deserialize, Serialize};
-use switchyard::import::Imported;
-use switchyard::scenario::{Scenario, TaskSpec, from_text};
+use switchyard::scenario::{Additions, RunConfig, Scenario, TaskSpec, from_text};
 
 #[derive(Serialize, Deserialize)]
 struct Parts {
@@ -14,15 +13,16 @@ struct Parts {
     scenario: String,
     /// Those of each source.
     tasks: Vec<Vec<TaskSpec>>,
+    additions: Additions,
     ignored: Vec<String>,
 }
 
 /// The worker's answer.
 pub fn encode(opened: Opened) -> String {
     const PLAIN: &str = "the keys of a scenario are texts";
-    let parts = opened.map(|Imported { mut scenario, ignored }| {
+    let parts = opened.map(|Contents { config: RunConfig { mut scenario, additions, .. }, ignored }| {
         let tasks = scenario.workload.iter_mut().map(|source| std::mem::take(&mut source.tasks)).collect();
-        Parts { scenario: serde_json::to_string(&scenario).expect(PLAIN), tasks, ignored }
+        Parts { scenario: serde_json::to_string(&scenario).expect(PLAIN), tasks, additions, ignored }
     });
     serde_json::to_string(&parts).expect(PLAIN)
 }
@@ -33,10 +33,10 @@ pub fn encode(opened: Opened) -> String {
 /// Its refusal, or what is wrong with the answer.
 pub fn decode(answer: &str) -> Opened {
     let parts: Result<Parts, OpenError> = serde_json::from_str(answer).map_err(|error| error.to_string())?;
-    let Parts { scenario, tasks, ignored } = parts?;
+    let Parts { scenario, tasks, additions, ignored } = parts?;
     let mut scenario: Scenario = from_text(&scenario)?;
     scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
-    Ok(Imported { scenario, ignored })
+    Ok(Contents { config: RunConfig::new(scenario, additions), ignored })
 }
 
 #[cfg(test)]
@@ -65,10 +65,12 @@ mod tests {
 
     #[test]
     fn more_tasks_arrive_than_a_scenario_file_holds() {
-        let mut scenario = library::parse("{version: 1, nodes: [{}], workload: [{tasks: [{work: 1}]}]}").unwrap();
+        let text = "{version: 1, context_switch: 1, nodes: [{}], workload: [{tasks: [{work: 1}]}]}";
+        let mut config = library::parse(text).unwrap();
+        let scenario = &mut config.scenario;
         let task = TaskSpec { name: Some("a".repeat(1_000)), ..scenario.workload[0].tasks[0].clone() };
         scenario.workload[0].tasks = vec![task; TEXT_LIMIT / 1_000];
-        let opened = Ok(Imported { scenario, ignored: Vec::new() });
+        let opened = Ok(Contents { config, ignored: Vec::new() });
         assert!(decode(&encode(opened.clone())) == opened);
     }
 }

@@ -168,9 +168,9 @@ pub fn address(session: &Session, at: Time) -> String {
 fn played(session: &mut Session, from: Time, at: Time) -> Result<String> {
     ensure!(from < at, "a figure plays from a moment before that of its still");
     session.seek(from);
-    let mut link = link::Link::of(session);
-    link.view = until(&format!("time >= {at}"), Speed::taking(at.since(from), WATCHED_US));
-    Ok(format!("{PLAYGROUND}#{}", link.encode()))
+    let mut shared = link::RunLink::of(session);
+    shared.link.view = until(&format!("time >= {at}"), Speed::taking(at.since(from), WATCHED_US));
+    Ok(format!("{PLAYGROUND}#{}", shared.encode()))
 }
 
 /// What happened up to this moment, in words.

@@ -16,7 +16,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use serde::Deserialize;
 use switchyard::causality::chain;
 use switchyard::clock::Time;
-use switchyard::link::Link;
+use switchyard::link::RunLink;
 use switchyard::scenario::from_text;
 use switchyard::session::{Advanced, Session, Watch};
 use switchyard_picture::numbers::stamp;
@@ -164,14 +164,14 @@ impl Question {
 
     /// The address of the moment, from which the run goes on to the answer.
     fn way(&self, session: &Session, truth: &Truth) -> String {
-        let mut link = Link::of(session);
+        let mut shared = RunLink::of(session);
         if let Some(at) = truth.at {
             let claim = &self.choices[truth.right].when;
             let sentence = if claim.len() <= STOP_MAX { claim.clone() } else { format!("time >= {at}") };
             let speed = Speed::taking(at.since(session.now()), WATCHED_US).min(Speed::default());
-            link.view = until(&sentence, speed);
+            shared.link.view = until(&sentence, speed);
         }
-        format!("{PLAYGROUND}#{}", link.encode())
+        format!("{PLAYGROUND}#{}", shared.encode())
     }
 
     /// The question as HTML. `place` keeps its parts apart from those of other questions.

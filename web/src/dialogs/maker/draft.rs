@@ -56,7 +56,7 @@ impl CapturedRun {
         let end = scenario.until.map(|_| session.until());
         Self {
             title,
-            scenario: serde_json::to_value(scenario).expect("scenarios have text keys and finite numbers"),
+            scenario: serde_json::to_value(session.config()).expect("scenarios have text keys and finite numbers"),
             inputs: session.inputs().to_vec(),
             now,
             until: end.unwrap_or(Time(now.0.next_multiple_of(1_000_000) + MORE_US)),

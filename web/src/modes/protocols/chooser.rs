@@ -55,7 +55,8 @@ impl Component for Chooser {
         let (frame, lang, chosen) = (scene.frame.clone(), scene.ui.lang, self.chosen.clone());
         let run = scene.emit.reform(move |_| {
             let scenario = frame.session().scenario().under(&chosen);
-            Command::Begin(Box::new(Scenario { title: title(&chosen, lang), ..scenario }), None)
+            let scenario = Scenario { title: title(&chosen, lang), ..scenario };
+            Command::Begin(Box::new(frame.session().config().with_scenario(scenario)), None)
         });
         let count = self.chosen.len();
         html! {

@@ -2,7 +2,6 @@
 
 use crate::stage::ring::ring;
 use crate::state::{Command, Scene};
-use switchyard::scenario::{Compare, Scenario};
 use switchyard::view::{ControlView, EntryView};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::layout::protocols::{self, Interval};
@@ -43,11 +42,11 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> H
 
 /// Opens the lane by itself, at its moment. The probe stays, so it is the same run.
 pub(super) fn alone(lane: &Frame, name: &str) -> Command {
-    let scenario = lane.session().to_scenario();
-    let compare = scenario.compare.clone().map(|compare| Compare { with: Vec::new(), ..compare });
-    let scenario =
-        Scenario { title: name.to_owned(), summary: String::new(), compare, expect: Default::default(), ..scenario };
-    Command::Begin(Box::new(scenario), Some(lane.view.now))
+    let mut config = lane.session().to_config();
+    let scenario = &mut config.scenario;
+    (scenario.title, scenario.summary, scenario.expect) = (name.to_owned(), String::new(), Default::default());
+    scenario.compare.iter_mut().for_each(|compare| compare.with.clear());
+    Command::Begin(Box::new(config), Some(lane.view.now))
 }
 
 /// From the leader's fault to the next answer, on a scale that all lanes share.

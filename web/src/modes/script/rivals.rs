@@ -69,8 +69,8 @@ impl Component for Comparison {
 impl Comparison {
     fn begin(&mut self, cx: &Context<Self>) {
         let Props { scene, role } = cx.props();
-        let scenario = scene.frame.session().to_scenario();
-        self.rivals = scenario.policies.script(*role).map(|_| Rivals::new(&scenario, *role, self.rivals.as_ref()));
+        let config = scene.frame.session().to_config();
+        self.rivals = config.scenario.policies.script(*role).map(|_| Rivals::new(&config, *role, self.rivals.as_ref()));
         self.work(cx);
     }
 

@@ -4,7 +4,7 @@
 use super::{Entry, NAME_MAX, RUNS_MAX, clipped};
 use serde::{Deserialize, Serialize};
 use switchyard::import;
-use switchyard::link::{self, Link};
+use switchyard::link::RunLink;
 use switchyard_picture::library::{self, OpenError, Opened};
 
 /// The ending of both.
@@ -39,7 +39,7 @@ pub struct ImportedRun {
     /// When it was saved, in milliseconds since 1970; `None` when the file does not say.
     pub saved_ms: Option<u64>,
     /// What it is.
-    pub link: Link,
+    pub link: RunLink,
     /// Its link's text.
     pub text: String,
 }
@@ -86,8 +86,8 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
 
 /// The run of a scenario in any format that is opened elsewhere.
 pub fn of_scenario(name: &str, opened: Opened) -> Runs {
-    let run = opened.map(|imported| {
-        let link = Link::to(imported.scenario);
+    let run = opened.map(|contents| {
+        let link = RunLink::to(contents.config);
         (vec![ImportedRun { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
     });
     let told = |refusal: OpenError| match refusal.path.as_str() {
@@ -127,7 +127,7 @@ fn read_list(bytes: &[u8]) -> Result<Runs, String> {
 }
 
 fn followed(name: &str, saved_ms: Option<u64>, text: &str) -> Result<ImportedRun, String> {
-    let link = link::decode(text).map_err(|error| error.to_string())?;
+    let link = RunLink::decode(text).map_err(|error| error.to_string())?;
     let text = text.trim().rsplit('#').next().unwrap_or_default().to_owned();
     Ok(ImportedRun { name: name.to_owned(), saved_ms, link, text })
 }
@@ -143,7 +143,8 @@ mod tests {
     }
 
     fn run(name: &str, at: u64) -> (Entry, String) {
-        let link = Link { at: Time(at), ..Link::to(library::builtin(1).unwrap()) };
+        let mut link = RunLink::to(library::builtin(1).unwrap().into());
+        link.link.at = Time(at);
         (Entry::of(&link, at.to_string(), name, 7 + at), link.encode())
     }
 
@@ -156,7 +157,7 @@ mod tests {
         assert_eq!(problems, [""; 0]);
         for (run, (entry, text)) in back.iter().zip(&runs) {
             assert_eq!((&run.name, run.saved_ms, &run.text), (&entry.name, Some(entry.kept_ms), text));
-            assert_eq!(run.link.at, entry.at);
+            assert_eq!(run.link.link.at, entry.at);
         }
         assert_eq!(back.len(), 2);
     }
@@ -176,7 +177,7 @@ mod tests {
         let (back, _) = read("My run.switchyard", format!("https://example.org/play/#{text}\n").as_bytes());
         assert_eq!((back[0].name.as_str(), &back[0].text), ("My run", &text));
         let (back, _) = read("own.yaml", b"version: 1\nnodes: [{count: 3}]\n");
-        assert_eq!((back[0].name.as_str(), back[0].link.at), ("own", Time::ZERO));
+        assert_eq!((back[0].name.as_str(), back[0].link.link.at), ("own", Time::ZERO));
         let (none, problems) = read("bad.yaml", b"version: 1\nnodes: 3\n");
         assert!(none.is_empty() && problems[0].starts_with("bad.yaml: nodes"), "{problems:?}");
     }

@@ -10,7 +10,7 @@ use idb::{
 };
 use js_sys::{Date, Math};
 use std::future::IntoFuture;
-use switchyard::link::{LINK_LIMIT, Link};
+use switchyard::link::{LINK_LIMIT, RunLink};
 use switchyard_picture::text::{Lang, Text};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::DomException;
@@ -164,7 +164,7 @@ pub async fn delete(ids: &[String]) -> Result<(), StorageError> {
 ///
 /// # Errors
 /// Why it was not saved.
-pub async fn save(link: &Link, text: &str, name: &str) -> Result<String, StorageError> {
+pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, StorageError> {
     if text.len() > LINK_LIMIT {
         return Err(StorageError::Long(text.len()));
     }

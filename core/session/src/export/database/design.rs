@@ -3,7 +3,7 @@
 use crate::race::Setting;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use switchyard_scenario::Scenario;
+use switchyard_scenario::RunConfig;
 
 /// The most settings of a sweep: the scenario of each is in memory.
 pub const SETTINGS_MAX: usize = 1_000;
@@ -74,7 +74,7 @@ impl Design {
     /// True when the utilisation is one of its figures, and counts what the containers of this scenario reserve.
     pub fn has_reserved_utilisation(&self, scenario: &str) -> bool {
         self.figures.iter().any(|key| key == "utilisation")
-            && Scenario::parse(scenario).is_ok_and(|it| it.reserves_cpu())
+            && RunConfig::parse(scenario).is_ok_and(|it| it.scenario.reserves_cpu())
     }
 
     /// A hash of all that decides what a trial yields. Neither the number of seeds is in it, nor the scenario's title and summary:

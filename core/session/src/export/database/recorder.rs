@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq};
 use switchyard_consensus::{Milestone, Role};
-use switchyard_scenario::Scenario;
+use switchyard_scenario::{Additions, Scenario, to_yaml};
 use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Incident, Sink, Site};
 use switchyard_world::world::World;
 
@@ -64,13 +64,18 @@ pub struct Recorder {
 impl Origin<'_> {
     /// The run's row of `runs`, and its scenario.
     pub fn batch(&self, reached: &Reached) -> Batch {
+        self.batch_with(&Additions::default(), reached)
+    }
+
+    /// The same for a scenario with later keys.
+    pub fn batch_with(&self, additions: &Additions, reached: &Reached) -> Batch {
         let Self { source, overrides, scenario, all_events } = *self;
         let [overrides, policies] = [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]
             .map(|json| json.expect("both are plain data"));
         let (seed, version, mut batch) = (scenario.seed.to_string(), env!("CARGO_PKG_VERSION"), Batch::default());
         batch.add(Table::Runs, &row![&scenario.title, source, &overrides, &policies, &seed, version, all_events]);
         batch.add(Table::Runs, &reached.cells());
-        batch.add(Table::Documents, &row!["scenario", &scenario.to_yaml()]);
+        batch.add(Table::Documents, &row!["scenario", &to_yaml(&additions.among(scenario))]);
         batch
     }
 }

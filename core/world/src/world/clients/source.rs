@@ -35,6 +35,8 @@ pub(in crate::world) struct Task {
     pub runs: u16,
     /// Invariant: false while it runs, and once it has ended.
     pub in_io: bool,
+    /// When the I/O of `in_io` ends.
+    pub io_ends: Time,
     /// How long it ran or did I/O until `busy_since`, lost attempts included.
     pub ran: Duration,
     /// When it last began to run or to do I/O.
@@ -272,6 +274,7 @@ impl World {
             first_run: None,
             runs: 0,
             in_io: false,
+            io_ends: Time::ZERO,
             ran: Duration::ZERO,
             busy_since: arrival,
             container: None,

@@ -27,9 +27,9 @@ impl Task {
         }
     }
 
-    pub fn begin_io(&mut self, flow: &mut Flow, now: Time) {
+    pub fn begin_io(&mut self, flow: &mut Flow, now: Time, until: Time) {
         if self.runs == 0 && self.ended.is_none() && !self.in_io {
-            (self.in_io, self.busy_since) = (true, now);
+            (self.in_io, self.busy_since, self.io_ends) = (true, now, until);
             flow.block(now);
         }
     }

@@ -24,8 +24,8 @@ pub(in crate::world) struct ActivePolicies {
     pub heartbeat: Option<Duration>,
     /// The queue discipline in force. Invariant: nothing waits in it.
     pub discipline: Box<dyn QueueDiscipline>,
-    /// The least time that a context switch takes, whatever the discipline.
-    pub context_switch: Duration,
+    /// The scenario's cost of a context switch.
+    default_switch: Duration,
 }
 
 impl Clone for ActivePolicies {
@@ -35,19 +35,20 @@ impl Clone for ActivePolicies {
 }
 
 impl ActivePolicies {
-    pub fn new(policies: &Policies) -> Self {
+    pub fn new(policies: &Policies, default_switch: Duration) -> Self {
         let heartbeat = policies.detect.as_ref().map(|detect| detect.heartbeat);
-        Self {
-            policies: policies.clone(),
-            heartbeat,
-            discipline: policies.queue.build(),
-            context_switch: Duration::ZERO,
-        }
+        Self { policies: policies.clone(), heartbeat, discipline: policies.queue.build(), default_switch }
     }
 
     #[inline]
     pub fn is_late(&self) -> bool {
         self.policies.binding == Binding::Late
+    }
+
+    /// The cost of a context switch: the discipline's own, or else the scenario's.
+    #[inline]
+    pub fn context_switch(&self) -> Duration {
+        Some(self.discipline.context_switch()).filter(|own| !own.is_zero()).unwrap_or(self.default_switch)
     }
 
     pub fn detect(&self) -> Option<&Detect> {
@@ -135,7 +136,7 @@ impl World {
         match choice {
             Choice::Balance(policy) => self.active_policies.policies.balance = policy,
             Choice::Place(policy) => self.active_policies.policies.place = policy,
-            Choice::Predict(policy) => self.active_policies.policies.predict = policy,
+            Choice::Predict(policy) => self.active_policies.policies.set_predictor(policy),
             Choice::Queue(policy) => self.note_queue(&policy, sink),
         }
         cause

@@ -4,7 +4,6 @@
 
 use crate::world::World;
 use crate::world::workers::server::{Running, Server, ServerId};
-use switchyard_base::clock::Duration;
 use switchyard_base::ids::{Seq, TaskId};
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, Candidate, DecisionReason};
@@ -33,12 +32,6 @@ impl Server {
 }
 
 impl World {
-    /// Charges context switches under every discipline, as exercises do. In a scenario only round robin has such a parameter.
-    #[doc(hidden)]
-    pub fn set_context_switch(&mut self, length: Duration) {
-        self.active_policies.context_switch = length;
-    }
-
     #[cold]
     pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, why: DecisionReason, cause: Option<Seq>) {
         let (server, item) = (&mut self.workers[id], running.item);

@@ -7,13 +7,14 @@
 
 use crate::world::clients::source::Task;
 use crate::world::network::message::Stopped;
+use crate::world::setup::Setup;
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_base::pending::Rank;
 use switchyard_policies::queue::{EnqueueReason, Item};
-use switchyard_scenario::Io;
+use switchyard_scenario::{Io, IoBurst};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// How long a frozen control node leaves a task that is back from its I/O.
@@ -29,14 +30,46 @@ pub(in crate::world) struct Blocked {
     cause: Option<Seq>,
 }
 
-/// What will be left of a task when it leaves for its next I/O, now that so much is left of its work; zero when it goes
-/// on to its end.
-#[inline]
-pub(in crate::world) fn next_io(io: Option<Io>, work: Duration, left: Duration) -> Duration {
-    let Some(io) = io else { return Duration::ZERO };
-    let done = work.saturating_sub(left).0;
-    let next = done.checked_div(io.every.0).map_or(u64::MAX, |times| (times + 1).saturating_mul(io.every.0));
-    work.saturating_sub(Duration(next))
+/// When a task leaves for I/O.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::world) enum IoPlan {
+    Never,
+    Periodic(Io),
+    /// An index into [`Setup::bursts`].
+    Bursts(usize),
+}
+
+impl IoPlan {
+    /// What will be left of a task when it leaves for its next I/O, now that so much is left of its work; zero when it goes
+    /// on to its end.
+    #[inline]
+    pub fn next(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
+        let done = work.saturating_sub(left);
+        let next = match self {
+            Self::Never => None,
+            Self::Periodic(Io { every, .. }) => {
+                done.0.checked_div(every.0).map(|times| (times + 1).saturating_mul(every.0))
+            }
+            Self::Bursts(index) => split(&setup.bursts[index], done).1.first().map(|burst| burst.after.0),
+        };
+        next.map_or(Duration::ZERO, |next| work.saturating_sub(Duration(next)))
+    }
+
+    /// The length of the I/O that begins when so much work is done.
+    fn length(self, setup: &Setup, done: Duration) -> Duration {
+        match self {
+            Self::Never => Duration::ZERO,
+            Self::Periodic(io) => io.length,
+            Self::Bursts(index) => {
+                split(&setup.bursts[index], done).0.last().map_or(Duration::ZERO, |burst| burst.length)
+            }
+        }
+    }
+}
+
+/// The bursts that have begun when so much work is done, and the others.
+fn split(bursts: &[IoBurst], done: Duration) -> (&[IoBurst], &[IoBurst]) {
+    bursts.split_at(bursts.partition_point(|burst| burst.after <= done))
 }
 
 impl World {
@@ -50,13 +83,16 @@ impl World {
             item.mark = known.mark;
         }
         self.discipline_of(id).block(&mut item);
-        let length = self.tasks.get(task).and_then(|task| task.traits.io).map_or(Duration::ZERO, |io| io.length);
+        let length = self
+            .tasks
+            .get(task)
+            .map_or(Duration::ZERO, |known| known.traits.io.length(&self.setup, known.work.saturating_sub(remaining)));
         let until = self.now + length;
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
         let cause = self.emit(sink, Site::Worker(id.node), started, kind);
         self.pending.push(until, Rank::Unblock, Timer::Unblock { node: id.node, task });
         if let Some(known) = self.tasks.get_mut(task) {
-            known.begin_io(&mut self.flow, self.now);
+            known.begin_io(&mut self.flow, self.now, until);
             if late && known.attempt == attempt {
                 (known.mark, known.unspent, known.io_until) = (item.mark, item.unspent, until);
             }
@@ -74,7 +110,8 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_unblock(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
         let now = self.now;
-        let is_over = |known: &&mut Task| known.traits.io.is_some_and(|io| known.busy_since + io.length <= now);
+        // A later attempt may be in an I/O of its own.
+        let is_over = |known: &&mut Task| known.io_ends <= now;
         if let Some(known) = self.tasks.get_mut(task).filter(is_over) {
             known.end_io(&mut self.flow, now);
         }

@@ -5,7 +5,6 @@
 //! timer anew.
 
 use crate::world::network::message::{Body, Stopped};
-use crate::world::workers::io::next_io;
 use crate::world::workers::server::{Running, ServerId};
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
@@ -113,11 +112,7 @@ impl World {
         let discipline = if self.active_policies.is_late() { &self.active_policies.discipline } else { &server.queue };
         let slice = discipline.slice(item).filter(|_| !is_member);
         let switches = server.last_task.is_some_and(|last| last != item.task);
-        let switch = if switches {
-            discipline.context_switch().max(self.active_policies.context_switch)
-        } else {
-            Duration::ZERO
-        };
+        let switch = if switches { self.active_policies.context_switch() } else { Duration::ZERO };
         server.last_task = Some(item.task);
         if !switch.is_zero() {
             return self.begin_switch(id, Running::new(item, slice, now, now + switch), why, cause);
@@ -141,7 +136,7 @@ impl World {
         let mut io_at = Duration::ZERO;
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.flow, now);
-            io_at = next_io(task.traits.io, task.work, item.left.get());
+            io_at = task.traits.io.next(&self.setup, task.work, item.left.get());
         }
         let kind =
             EventKind::TaskStarted { task: item.task, node, attempt: item.attempt, remaining: item.left.get(), why };

@@ -8,6 +8,7 @@ pub const LINES: &[(&str, &str)] = &[
     ("no node is declared dead without policies.detect", "没有设置 policies.detect，节点不会被判定失效"),
     ("backfilling chooses the node of each task itself", "回填算法自己为每个任务选定节点"),
     ("policies.place chooses the nodes", "节点由 policies.place 选定"),
+    ("the queue discipline shares the processors, or sets its own", "排队规则让任务共享处理器，或者有自己的切换开销"),
     ("every source sets its own", "每个任务来源都有自己的设置"),
     ("it limits retries, and there is no retry policy", "它限制的是重试，而场景里没有重试策略"),
     ("no client waits for an answer without policies.client", "没有设置 policies.client，也就没有等待应答的客户端"),

@@ -95,6 +95,8 @@ lines! {
     "the link unpacks to more than {} MB", "链接解压后超过 {0} MB";
     "characters of the link were changed: its checksum does not match", "链接有字符被改动：校验和不符";
     "the link names the built-in scenario {key:?}, which this program does not have", "链接使用内置场景“{0}”，而本程序中没有它";
+    "the link's scenario has keys that are not supported here", "链接中的场景含有这里不支持的字段";
+    "a lane sets a key that is not supported here", "有一条赛道设置了这里不支持的字段";
     "there is no scenario in the link", "链接中没有场景";
     "the link's fingerprint is not a number", "链接的指纹不是数字";
     "marks: there are at most {MARKS_MAX}", "marks：最多 {0} 个";
@@ -168,6 +170,10 @@ lines! {
     "expected 0 to 100 faults per second", "应为每秒 0 到 100 次故障";
     "expected a time after the start", "应为开始之后的时间";
     "expected more than 0 s", "应大于 0 秒";
+    "there is no such task", "没有这个任务";
+    "a task has io or io_bursts, not both", "io 和 io_bursts 只能设置一个";
+    "{after} is out of order: expected more than {before}, and less than the work of {}", "{0} 的位置不对：应大于 {1}，且小于任务的工作量 {2}";
+    "{key} is not supported here: only in runs, races, sweeps and their links", "这里不支持 {0}：它只能用于运行、对比、扫描及其链接";
     "a scenario needs at least one node", "场景至少要有一个节点";
     "more than {NODES} nodes in all", "节点总数超过 {0}";
     "two nodes are called {name:?}", "两个节点都叫“{0}”";

@@ -1,0 +1,160 @@
+//! The whole configuration of a run: a [`Scenario`], and the keys that the format has gained since that type was released.
+//!
+//! A struct of public fields cannot grow without breaking its users. So a new key is a field of [`Additions`], whose structs
+//! mirror the scenario's, and a line of `config/tree.rs`. In a file it stands among the others. There is no `Deref`: a coercion
+//! to `&Scenario` would drop the additions silently.
+
+pub(crate) mod tree;
+
+use crate::mend::escaped;
+use crate::{Problem, Scenario, is_default, to_yaml};
+use serde::{Deserialize, Serialize, Serializer};
+use switchyard_base::clock::Duration;
+use switchyard_base::yaml::parse_own;
+
+/// Everything that a scenario file can say.
+///
+/// ```
+/// # mod switchyard { pub use switchyard_scenario as scenario; }
+/// use switchyard::scenario::{RunConfig, Scenario};
+/// let text = "{version: 1, nodes: [{}], context_switch: 2ms}";
+/// assert_eq!(RunConfig::parse(text).unwrap().additions.context_switch.to_string(), "2ms");
+/// assert!(Scenario::parse(text).is_err());
+/// ```
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct RunConfig {
+    /// The keys of version 0.1.0.
+    pub scenario: Scenario,
+    /// The later ones.
+    pub additions: Additions,
+}
+
+/// The keys that [`Scenario`] has no field for.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Additions {
+    /// Time lost on each context switch, under a queue discipline that does not set its own. Default 0.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub context_switch: Duration,
+    /// By source, up to the last that has additions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub workload: Vec<SourceAdditions>,
+}
+
+/// The keys that [`crate::Source`] has no field for.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SourceAdditions {
+    /// By task, up to the last that has additions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tasks: Vec<TaskAdditions>,
+}
+
+/// The keys that [`crate::TaskSpec`] has no field for.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct TaskAdditions {
+    /// I/O bursts at given points of the task's work, in their order; they take the place of its source's `io`. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub io_bursts: Vec<IoBurst>,
+}
+
+/// One I/O burst, during which a task releases its CPU.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct IoBurst {
+    /// Work that the task has done in all when the burst begins.
+    pub after: Duration,
+    /// Duration of the burst.
+    pub length: Duration,
+}
+
+impl From<Scenario> for RunConfig {
+    fn from(scenario: Scenario) -> Self {
+        Self::new(scenario, Additions::default())
+    }
+}
+
+impl RunConfig {
+    /// Joins the two parts; [`RunConfig::check`] says whether they fit.
+    pub fn new(scenario: Scenario, additions: Additions) -> Self {
+        Self { scenario, additions }
+    }
+
+    /// Its additions, with a variant of its scenario.
+    #[must_use]
+    pub fn with_scenario(&self, scenario: Scenario) -> Self {
+        Self::new(scenario, self.additions.clone())
+    }
+
+    /// Its scenario, if that says everything.
+    pub fn as_scenario(&self) -> Option<&Scenario> {
+        self.additions.is_empty().then_some(&self.scenario)
+    }
+
+    /// Whether a world can be made of it.
+    ///
+    /// # Errors
+    /// The first problem, with the path of what it is about.
+    pub fn check(&self) -> Result<(), Problem> {
+        self.scenario.check()?;
+        crate::check::additions::check(&self.additions, &self.scenario)
+    }
+
+    /// Writes it so that [`RunConfig::parse`] reads an equal one.
+    pub fn to_yaml(&self) -> String {
+        to_yaml(self)
+    }
+}
+
+impl Additions {
+    /// True when no key is set.
+    pub fn is_empty(&self) -> bool {
+        is_default(self)
+    }
+
+    /// The same without the entries at the ends of lists that say nothing, so that equal runs are equal values.
+    pub(crate) fn trimmed(mut self) -> Self {
+        for source in &mut self.workload {
+            while source.tasks.pop_if(|task| is_default(task)).is_some() {}
+        }
+        while self.workload.pop_if(|source| is_default(source)).is_some() {}
+        self
+    }
+
+    /// The document that has these and the keys of `scenario`.
+    #[doc(hidden)]
+    pub fn among<'a>(&'a self, scenario: &'a Scenario) -> impl Serialize + 'a {
+        Document(scenario, self)
+    }
+}
+
+struct Document<'a>(&'a Scenario, &'a Additions);
+
+impl Serialize for Document<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if self.1.is_empty() {
+            return self.0.serialize(serializer);
+        }
+        let texts = [serde_json::to_string(self.0), serde_json::to_string(self.1)];
+        let [scenario, additions] = texts.map(|json| escaped(&json.expect("both have text keys")).into_owned());
+        let mut root = parse_own(&scenario);
+        tree::merge(&mut root, parse_own(&additions));
+        root.serialize(serializer)
+    }
+}
+
+impl Serialize for RunConfig {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.additions.among(&self.scenario).serialize(serializer)
+    }
+}

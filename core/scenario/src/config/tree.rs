@@ -1,0 +1,78 @@
+//! Where the additions stand in a file's tree: they are taken out of it for reading, and merged into it for writing.
+
+use switchyard_base::yaml::{Mark, Node, Pair, Value};
+
+/// The added keys of a map, or of each map in a list.
+pub(crate) struct Level {
+    keys: &'static [&'static str],
+    /// Released keys below which there are more.
+    parts: &'static [(&'static str, Level)],
+}
+
+pub(crate) const ROOT: Level = Level { keys: &["context_switch"], parts: &[("workload", SOURCE)] };
+const SOURCE: Level = Level { keys: &[], parts: &[("tasks", TASK)] };
+const TASK: Level = Level { keys: &["io_bursts"], parts: &[] };
+
+impl Level {
+    /// Takes the additions out of `node`, as a tree with the same paths; `None` when it has none.
+    pub fn split<'a>(&self, node: &mut Node<'a>) -> Option<Node<'a>> {
+        let value = match &mut node.value {
+            Value::List(items) => {
+                let mut taken = Vec::new();
+                for (index, item) in items.iter_mut().enumerate() {
+                    if let Some(own) = self.split(item) {
+                        taken.resize(index, Node { mark: Mark::default(), value: Value::Map(Vec::new()) });
+                        taken.push(own);
+                    }
+                }
+                (!taken.is_empty()).then_some(Value::List(taken))
+            }
+            Value::Map(pairs) => {
+                let mut taken: Vec<_> = pairs.extract_if(.., |pair| self.keys.contains(&&*pair.key)).collect();
+                for Pair { key, key_mark, node } in pairs {
+                    let below = self.part(key).and_then(|level| level.split(node));
+                    taken.extend(below.map(|node| Pair { key: key.clone(), key_mark: *key_mark, node }));
+                }
+                (!taken.is_empty()).then_some(Value::Map(taken))
+            }
+            _ => None,
+        };
+        value.map(|value| Node { mark: node.mark, value })
+    }
+
+    /// The first added key of what [`Self::split`] took.
+    pub fn first<'n, 'a>(&self, taken: &'n Node<'a>) -> Option<&'n Pair<'a>> {
+        let below = |pair: &'n Pair<'a>| self.part(&pair.key).map_or(Some(pair), |level| level.first(&pair.node));
+        match &taken.value {
+            Value::List(items) => items.iter().find_map(|item| self.first(item)),
+            Value::Map(pairs) => pairs.iter().find_map(below),
+            _ => None,
+        }
+    }
+
+    /// The added keys of the map at `path`.
+    pub fn keys_at(&self, path: &str) -> &'static [&'static str] {
+        let mut keys = path.split_terminator('.').filter(|key| key.parse::<usize>().is_err());
+        keys.try_fold(self, Self::part).map_or(&[], |level| level.keys)
+    }
+
+    fn part(&self, key: &str) -> Option<&Self> {
+        self.parts.iter().find(|(known, _)| *known == key).map(|(_, level)| level)
+    }
+}
+
+/// Puts back what [`Level::split`] took.
+pub(crate) fn merge<'a>(node: &mut Node<'a>, additions: Node<'a>) {
+    match (&mut node.value, additions.value) {
+        (Value::List(items), Value::List(more)) => items.iter_mut().zip(more).for_each(|(item, own)| merge(item, own)),
+        (Value::Map(pairs), Value::Map(more)) => {
+            for own in more {
+                match pairs.iter_mut().find(|pair| pair.key == own.key) {
+                    Some(pair) => merge(&mut pair.node, own.node),
+                    None => pairs.push(own),
+                }
+            }
+        }
+        _ => {}
+    }
+}

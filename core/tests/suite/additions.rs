@@ -1,0 +1,75 @@
+//! The keys that `Scenario` has no field for, on every way that a scenario takes.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::Folder;
+use serde_json::Value;
+use switchyard::clock::Time;
+use switchyard::link::{self, RunLink};
+use switchyard::scenario::{RunConfig, Scenario};
+use switchyard::session::Session;
+
+/// P1 runs 0-3 and 6-8, and P2 runs 4-5 and, after an I/O until 9, 10-11. Without the switches P2 runs 3-4 and 8-9.
+const EXAM: &str = "version: 1
+context_switch: 1s
+nodes: [{}]
+workload:
+  - tasks:
+      - {name: P1, work: 5s, io_bursts: [{after: 3s, length: 2s}]}
+      - {name: P2, arrival: 1s, work: 2s, io_bursts: [{after: 1s, length: 4s}]}
+";
+
+fn makespan(folder: &Folder, words: &str) -> Value {
+    let report: Value = serde_json::from_str(&folder.ok(&format!("run {words} --format json"))).unwrap();
+    report["metrics"]["makespan"].clone()
+}
+
+#[test]
+fn they_pass_through_file_override_link_and_database() {
+    let (folder, config) = (Folder::new("additions"), RunConfig::parse(EXAM).unwrap());
+    folder.write("exam.yaml", &config.to_yaml());
+    assert_eq!(makespan(&folder, "exam.yaml --store runs.db"), 11.0);
+    assert_eq!(makespan(&folder, "exam.yaml --set context_switch=0"), 9.0);
+    assert_eq!(makespan(&folder, "exam.yaml --set workload.0.tasks.1.io_bursts.0.length=6s"), 13.0);
+    let stored = folder.rows("runs.db", "SELECT content FROM documents WHERE format = 'scenario'");
+    assert_eq!(RunConfig::parse(&stored).unwrap(), config);
+
+    let mut session = Session::from_config(config.clone()).unwrap();
+    session.seek(Time(5_000_000));
+    let text = RunLink::of(&session).encode();
+    assert_eq!(makespan(&folder, &text), 11.0);
+    let (opened, departure) = RunLink::decode(&text).unwrap().open().unwrap();
+    assert_eq!((opened.config(), departure), (&config, None));
+    assert!(link::decode(&text).is_err());
+}
+
+#[test]
+fn races_and_sweeps_keep_them_and_can_vary_them() {
+    let folder = Folder::new("additions_varied");
+    folder.write("exam.yaml", EXAM);
+    folder.write(
+        "plan.yaml",
+        "{version: 1, scenario: exam.yaml, vary: {context_switch: [0s, 1s]}, metrics: [makespan], seeds: 1}",
+    );
+    folder.ok("sweep plan.yaml");
+    assert_eq!(folder.rows("plan.db", "SELECT cast(value AS INTEGER) FROM trials ORDER BY value"), "9\n11");
+    let race = folder.ok("race exam.yaml --lane queue=fcfs --lane context_switch=0 --format json");
+    let race: Value = serde_json::from_str(&race).unwrap();
+    let run: Value = serde_json::from_str(&folder.ok("run exam.yaml --format json")).unwrap();
+    assert_eq!(race["lanes"][0]["fingerprint"], run["fingerprint"], "{race}");
+    assert_ne!(race["lanes"][1]["fingerprint"], run["fingerprint"]);
+}
+
+#[test]
+fn errors_have_their_place_and_the_released_reader_refuses() {
+    let error = |from: &str, to: &str| RunConfig::parse(&EXAM.replace(from, to)).unwrap_err();
+    let late = error("after: 1s", "after: 2s");
+    assert_eq!((late.line, &*late.path), (7, "workload.0.tasks.1.io_bursts.0.after"));
+    let wrong = error("length: 2s", "length: [2]");
+    assert_eq!((wrong.line, &*wrong.path), (6, "workload.0.tasks.0.io_bursts.0.length"));
+    assert!(error("io_bursts", "io_burst").message.contains("did you mean \"io_bursts\""));
+    assert!(error("context_switch", "contextswitch").message.contains("did you mean \"context_switch\""));
+    let refused = Scenario::parse(&EXAM.replace("context_switch: 1s", "seed: 1")).unwrap_err();
+    assert!(refused.line == 6 && refused.message.starts_with("io_bursts is not supported here"), "{refused}");
+}
