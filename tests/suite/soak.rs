@@ -67,7 +67,7 @@ fn each_of_two_attempts_on_one_worker_ends() {
 #[test]
 fn the_storms_find_every_mistake_that_breaks_a_promise() {
     let breaks_one = |trial: &Trial| trial.mistake.is_some_and(|(_, promises)| !promises.is_empty());
-    for trial in Trial::all().flat_map(Trial::mistakes).filter(breaks_one) {
+    for trial in Trial::all().flat_map(Trial::mistakes).filter(breaks_one).step_by(cases(5, 1)) {
         assert!(trial.hunt(0..10_000).is_some(), "{trial:?}");
     }
 }

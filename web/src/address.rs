@@ -75,7 +75,7 @@ pub fn guide(lang: Lang) -> Option<String> {
     let window = browser::window()?;
     let parent = window.parent().ok()??;
     let asked = [location()?.search().ok()?, location()?.hash().ok()?].concat();
-    let folder = if lang == Lang::Zh { "zh" } else { "en" };
+    let folder = lang.code();
     let bare =
         Object::is(&parent, &window) && asked.is_empty() && browser::root()?.get_attribute("data-site").is_none();
     bare.then(|| format!("{}embed/guide/{folder}/index.html", site()))

@@ -29,15 +29,7 @@ impl Phrase {
 
 /// A template with values: `{0}` is the first value, and `{0|node|nodes}` the word that goes with it as a count.
 pub fn fill(template: &str, values: &[String]) -> String {
-    let (mut out, mut rest) = (String::new(), template);
-    while let Some((before, (hole, after))) = rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?))) {
-        let mut parts = hole.split('|');
-        let value = parts.next().and_then(|place| values.get(place.parse::<usize>().ok()?)).map_or("", String::as_str);
-        out += before;
-        out += parts.nth(usize::from(value != "1")).unwrap_or(value);
-        rest = after;
-    }
-    out + rest
+    switchyard_text::filled(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 /// The first three of some names, and how many follow.

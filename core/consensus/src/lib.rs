@@ -75,7 +75,7 @@ pub use promise::{Invariant, Violation};
 pub use request::{Change, Proposal, Reads, Refusal, Request, RequestId, Response};
 pub use sessions::{Admission, REPLIES, SESSIONS, SessionId, Sessions};
 pub use shared::{Abilities, Alarm, Milestone, Named, PeerMessage, Purpose, Reason, Settings, Status, Stored};
-pub use table::{CONTROL_NODES, Consensus, ControlPolicy, MISTAKE, Plan, messages, profile};
+pub use table::{CONTROL_NODES, Consensus, ControlPolicy, MISTAKE, Plan, messages, profile, term_noun};
 pub use view::{Details, Flow, LOG_SHOWN, PeerView, ReplicaView, Role, Votes};
 
 use serde::{Deserialize, Serialize};

@@ -46,6 +46,15 @@ pub fn profile(key: &str) -> Option<&'static Profile> {
     PROFILES.get(ENTRIES.iter().skip(1).position(|entry| entry.key == key)?)
 }
 
+/// What its protocol calls a term, such as `ballot` or `view`.
+#[doc(hidden)]
+pub fn term_noun(control: &ControlPolicy) -> &'static str {
+    match control.numbering() {
+        Numbering::Ballots => "ballot",
+        _ => profile(control.key()).map_or("term", |profile| profile.rosetta[0]),
+    }
+}
+
 /// The kinds of the messages between a protocol's replicas; none without a protocol.
 pub fn messages(control: &ControlPolicy) -> impl Iterator<Item = &'static str> {
     let kinds = control.index().checked_sub(1).map_or(&[][..], |place| MESSAGES[place]);

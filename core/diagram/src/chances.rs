@@ -5,8 +5,8 @@ use crate::canvas::Canvas;
 use crate::clock::Clock;
 use crate::frame::{self, Picture};
 use crate::svg::{Area, Colour, Font, Style};
-use crate::text::{say, shortened};
 use crate::{Caption, Chance, Drawing, Language, Options, Scale, Stop};
+use switchyard_text::{shortened, translate};
 
 /// The most moments that are drawn, and the most causes that are listed for one.
 const MOMENTS_MAX: usize = 200;
@@ -57,7 +57,7 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let stop = |(id, &place): (usize, &usize)| {
         let chance = &curve[place];
         let note = (Some(place) == turn).then(|| turn_name(chance, language));
-        let note = note.map(|name| say!(language, "This is the {name}.", "这里是{name}。"));
+        let note = note.map(|name| translate!(language, "This is the {name}.", "这里是{name}。"));
         let sentence = language.paragraph([odds(chance, clock), since(chance, language), note.unwrap_or_default()]);
         let stop = Stop { id, row: 0, at: chance.at, sentence };
         let (colour, radius) = if Some(place) == turn { (Colour::Bad, 5.0) } else { (Colour::Accent, radius) };
@@ -67,7 +67,7 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     };
     let stops = shown.iter().enumerate().map(stop).collect();
     axis.draw(&mut pen, clock, BOTTOM + 4.0);
-    let legend = vec![say!(
+    let legend = vec![translate!(
         language,
         "Height: the share of the futures sampled from that moment that go wrong. Filled dot: something happened since the dot before.",
         "高度：从该时刻抽样的后续运行中出错的比例。实心点：自上一个点以来有事件发生。"
@@ -88,8 +88,8 @@ fn draw_turn(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: Clock) {
 
 fn turn_name(chance: &Chance, language: Language) -> String {
     match is_certain(chance) {
-        true => say!(language, "point of no return", "不可挽回点"),
-        false => say!(language, "steepest rise", "升幅最大处"),
+        true => translate!(language, "point of no return", "不可挽回点"),
+        false => translate!(language, "steepest rise", "升幅最大处"),
     }
 }
 
@@ -97,32 +97,36 @@ fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Caption {
     let language = clock.language;
     let Some(turn) = turn else {
         let headline = match curve.is_empty() {
-            true => say!(language, "No futures were sampled.", "没有抽样任何后续运行。"),
-            false => say!(language, "The probability never rises.", "出错的概率始终没有上升。"),
+            true => translate!(language, "No futures were sampled.", "没有抽样任何后续运行。"),
+            false => translate!(language, "The probability never rises.", "出错的概率始终没有上升。"),
         };
         return Caption { headline, ..Caption::default() };
     };
     let (chance, moment) = (&curve[turn], clock.moment(curve[turn].at));
     let headline = match is_certain(chance) {
-        true => say!(
+        true => translate!(
             language,
             "From {moment} on, every sampled future goes wrong.",
             "从 {moment} 起，抽样的后续运行全部出错。"
         ),
         false => {
-            say!(language, "The probability rises most just before {moment}.", "出错的概率在 {moment} 之前升幅最大。")
+            translate!(
+                language,
+                "The probability rises most just before {moment}.",
+                "出错的概率在 {moment} 之前升幅最大。"
+            )
         }
     };
     let before = turn.checked_sub(1).map(|before| odds(&curve[before], clock));
     let summary = language.paragraph(before.into_iter().chain([odds(chance, clock)]));
-    let question = say!(language, "What happened in between?", "其间发生了什么？");
+    let question = translate!(language, "What happened in between?", "其间发生了什么？");
     let reasons = Vec::from_iter((!chance.causes.is_empty()).then(|| (question, causes(chance, language))));
     Caption { headline, summary, reasons, ..Caption::default() }
 }
 
 fn odds(chance: &Chance, clock: Clock) -> String {
     let (moment, hits, samples) = (clock.moment(chance.at), chance.hits.min(chance.samples), chance.samples);
-    say!(
+    translate!(
         clock.language,
         "From {moment}, {hits} of {samples} futures go wrong.",
         "从 {moment} 出发，{samples} 次后续运行中有 {hits} 次出错。"
@@ -131,7 +135,11 @@ fn odds(chance: &Chance, clock: Clock) -> String {
 
 fn since(chance: &Chance, language: Language) -> String {
     let causes = causes(chance, language);
-    if chance.causes.is_empty() { String::new() } else { say!(language, "Just before: {causes}", "此前：{causes}") }
+    if chance.causes.is_empty() {
+        String::new()
+    } else {
+        translate!(language, "Just before: {causes}", "此前：{causes}")
+    }
 }
 
 fn causes(chance: &Chance, language: Language) -> String {
@@ -142,8 +150,8 @@ fn causes(chance: &Chance, language: Language) -> String {
         .map(|cause| shortened(cause.of(language).trim_end_matches(['.', '。']), 200));
     let more = chance.causes.len().saturating_sub(CAUSES_MAX);
     let listed: Vec<_> =
-        listed.chain((more > 0).then(|| say!(language, "and {more} more", "另有 {more} 件"))).collect();
-    listed.join(&say!(language, "; ", "；")) + &say!(language, ".", "。")
+        listed.chain((more > 0).then(|| translate!(language, "and {more} more", "另有 {more} 件"))).collect();
+    listed.join(&translate!(language, "; ", "；")) + &translate!(language, ".", "。")
 }
 
 fn is_certain(chance: &Chance) -> bool {

@@ -1,7 +1,7 @@
 //! Times and durations in words. Those in sentences are exact: two different times never read the same.
 
-use crate::text::{count, say};
 use crate::{Language, Recording, Scale, Span};
+use switchyard_text::{count, translate};
 
 /// How a recording's times are written.
 #[derive(Clone, Copy)]
@@ -47,8 +47,8 @@ impl Clock {
     pub fn moment(self, time: i64) -> String {
         let tick = self.tick(time);
         match self.scale {
-            Scale::Plain => say!(self.language, "time {tick}", "时刻 {tick}"),
-            Scale::Steps => say!(self.language, "step {tick}", "步骤 {tick}"),
+            Scale::Plain => translate!(self.language, "time {tick}", "时刻 {tick}"),
+            Scale::Steps => translate!(self.language, "step {tick}", "步骤 {tick}"),
             Scale::Microseconds | Scale::Nanoseconds => tick,
         }
     }
@@ -57,8 +57,8 @@ impl Clock {
     pub fn duration(self, length: i64) -> String {
         let tick = self.tick(length);
         match (self.scale, self.language) {
-            (Scale::Plain, _) if tick == "1" => say!(self.language, "1 unit of time", "1 个时间单位"),
-            (Scale::Plain, _) => say!(self.language, "{tick} units of time", "{tick} 个时间单位"),
+            (Scale::Plain, _) if tick == "1" => translate!(self.language, "1 unit of time", "1 个时间单位"),
+            (Scale::Plain, _) => translate!(self.language, "{tick} units of time", "{tick} 个时间单位"),
             (Scale::Steps, Language::En) => count(usize::try_from(length).unwrap_or(usize::MAX), "step"),
             (Scale::Steps, Language::Zh) => format!("{tick} 步"),
             _ => tick,

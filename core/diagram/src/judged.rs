@@ -3,10 +3,10 @@
 use crate::clock::Clock;
 use crate::frame::{self, Picture};
 use crate::operations::{self, Case, Index};
-use crate::text::say;
 use crate::words::{self, Labels};
 use crate::{Caption, Drawing, Language, Options, Recording, View, caption, messages, window};
 use switchyard_history::{Consistency, Criterion, Error, Holds, Question, Verdict, Work};
+use switchyard_text::translate;
 
 /// A recording with its verdict. It is judged once, and drawn as often as needed.
 #[derive(Clone, Debug)]
@@ -110,7 +110,9 @@ impl Judged {
             (View::Operations, Some(case)) if !self.index.keys.is_empty() => {
                 operations::draw(&self.recording, &case, options)
             }
-            (View::Operations, _) => Picture::empty(options, &say!(language, "There are no operations.", "没有操作。")),
+            (View::Operations, _) => {
+                Picture::empty(options, &translate!(language, "There are no operations.", "没有操作。"))
+            }
             (View::Messages, case) => {
                 let cited = case.map(|case| case.cited(&self.recording.lanes)).unwrap_or_default();
                 messages::draw(&self.recording, &cited, case.map(|case| case.focus()).unwrap_or_default(), options)

@@ -22,7 +22,6 @@
 //! | `operations`, `messages`, [`chances()`] | the three pictures |
 //! | [`Judged`] | a recording with its verdict, which makes stories and pictures |
 
-mod text;
 mod recording;
 mod drawing;
 mod exploration;
@@ -54,8 +53,8 @@ pub use read::{Selection, read, read_with};
 pub use recording::{Chance, Mark, Message, Recording, Scale, Severity, Span, ViolatedProperty};
 pub use svg::escaped;
 #[doc(hidden)]
-pub use text::filled;
-pub use text::{Language, Template, Text};
+pub use switchyard_text::filled;
+pub use switchyard_text::{Language, Template, Text, text};
 
 // The released names.
 pub use self::{Caption as Story, Severity as Tone, ViolatedProperty as Broken};

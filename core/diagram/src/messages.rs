@@ -11,11 +11,11 @@ use crate::canvas::Canvas;
 use crate::clock::Clock;
 use crate::frame::{self, Picture};
 use crate::svg::{Area, Colour, Font, Style};
-use crate::text::{say, shortened};
 use crate::{Mark, Message, Options, Recording, Scale, Severity, Stop, Text, window};
 use arrows::Arrow;
 use layout::{Event, Layout};
 use scene::{Columns, Scene};
+use switchyard_text::{shortened, translate};
 
 /// How many events of a long recording a picture shows.
 pub(crate) const PAGE: usize = 80;
@@ -37,7 +37,7 @@ struct Diagram<'r> {
 pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, options: &Options) -> Picture {
     let (mut pen, language) = (frame::pen(options), options.language);
     let Some(scene) = Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty()) else {
-        return Picture::empty(options, &say!(language, "There are no messages.", "没有消息。"));
+        return Picture::empty(options, &translate!(language, "There are no messages.", "没有消息。"));
     };
     let clock = Clock::of(recording, language);
     let times = scene.messages.iter().map(|it| it.sent).chain(scene.marks.iter().map(|it| it.at));
@@ -136,17 +136,17 @@ impl Diagram<'_> {
             Event::Mark(index) => {
                 let mark = scene.marks[index];
                 let (at, name, text) = (clock.moment(mark.at), name(mark.lane), words(&mark.text));
-                Some((Some(mark.lane), say!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。")))
+                Some((Some(mark.lane), translate!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。")))
             }
             Event::Begin(index) => {
                 let span = scene.spans[index];
                 let (from, to, name, text) =
                     (clock.moment(span.from), clock.moment(span.to), name(span.lane), words(&span.text));
-                let duration = clock.span_duration(span).map(|it| say!(language, ", {it}", "，历时 {it}"));
+                let duration = clock.span_duration(span).map(|it| translate!(language, ", {it}", "，历时 {it}"));
                 let text = text + &duration.unwrap_or_default();
                 Some((
                     Some(span.lane),
-                    say!(language, "From {from} to {to}, {name}: {text}.", "{from} 至 {to}，{name}：{text}。"),
+                    translate!(language, "From {from} to {to}, {name}: {text}.", "{from} 至 {to}，{name}：{text}。"),
                 ))
             }
             Event::End(_) => None,
@@ -169,7 +169,7 @@ impl Diagram<'_> {
 
     fn draw_violation(&self, pen: &mut Canvas) {
         let y = self.layout.heights[&Event::Broken];
-        let words = say!(self.clock.language, "property violated here", "性质在此被违反");
+        let words = translate!(self.clock.language, "property violated here", "性质在此被违反");
         let width = pen.width;
         pen.polyline(&[(self.columns.left, y), (width, y)], Style::line(Colour::Bad, 2.5));
         pen.tag(&[(f64::midpoint(self.columns.left, pen.width), y + 11.0)], Font::bold(12.5), Colour::Bad, &words);
@@ -192,31 +192,35 @@ impl Diagram<'_> {
         let (scene, language) = (&self.scene, self.clock.language);
         let (undelivered, others) = (scene.undelivered_left_out, scene.others_left_out);
         let time = match self.clock.scale {
-            Scale::Steps => say!(language, "Steps run downwards.", "步骤自上而下。"),
-            _ => say!(language, "Time runs downwards, not to scale.", "时间自上而下，不按比例。"),
+            Scale::Steps => translate!(language, "Steps run downwards.", "步骤自上而下。"),
+            _ => translate!(language, "Time runs downwards, not to scale.", "时间自上而下，不按比例。"),
         };
         let has_stubs = scene.messages.iter().any(|message| message.arrived.is_none());
         let mut legend = vec![time];
-        legend.extend((!scene.messages.is_empty()).then(|| say!(language, "Arrow: a message.", "箭头：消息。")));
+        legend.extend((!scene.messages.is_empty()).then(|| translate!(language, "Arrow: a message.", "箭头：消息。")));
         let is_cut_off = |it: &&Message| it.sent < scene.window.0 || it.arrived > Some(scene.window.1);
-        let cut_off = say!(language, "Stub: its other end is outside the picture.", "短线：另一端在图外。");
+        let cut_off = translate!(language, "Stub: its other end is outside the picture.", "短线：另一端在图外。");
         legend.extend(scene.messages.iter().any(is_cut_off).then_some(cut_off));
-        legend.extend(has_stubs.then(|| say!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")));
-        legend.extend((!scene.spans.is_empty()).then(|| say!(language, "Bar: a span of time.", "竖条：一段时间。")));
+        legend.extend(
+            has_stubs.then(|| translate!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")),
+        );
+        legend.extend(
+            (!scene.spans.is_empty()).then(|| translate!(language, "Bar: a span of time.", "竖条：一段时间。")),
+        );
         let tones = || scene.marks.iter().map(|it| it.tone).chain(scene.spans.iter().map(|it| it.tone));
         let used =
             [Severity::Good, Severity::Fault, Severity::Bad].into_iter().filter(|tone| tones().any(|it| it == *tone));
         legend.extend(used.map(|tone| notes::meaning(tone, language)));
         legend.push(window::describe(self.clock, scene.window, scene.whole));
         if undelivered > 0 {
-            legend.push(say!(
+            legend.push(translate!(
                 language,
                 "Undelivered messages left out: {undelivered}.",
                 "{undelivered} 条未送达的消息未画出。"
             ));
         }
         if others > 0 {
-            legend.push(say!(
+            legend.push(translate!(
                 language,
                 "Events left out for lack of room: {others}.",
                 "空间不足，{others} 个事件未画出。"

@@ -18,7 +18,6 @@ pub(crate) use order::up_to_the_line;
 use crate::canvas::Canvas;
 use crate::frame::{self, Picture};
 use crate::svg::{Area, Colour, Font, Style};
-use crate::text::say;
 use crate::words::{Labels, key_name, spans_keys};
 use crate::{Mark, Options, Recording, Severity, Stop, Text};
 use bars::Kind;
@@ -27,6 +26,7 @@ use plan::Plan;
 use scene::{ROW_FONT, Scene};
 use std::collections::BTreeSet;
 use switchyard_history::{Consistency, Value, Verdict};
+use switchyard_text::translate;
 
 /// A history with all that is known about it.
 #[derive(Clone, Copy)]
@@ -76,7 +76,7 @@ impl<'h> Case<'h> {
     fn band_name(&self, key: Option<&Value>) -> String {
         match key {
             _ if self.verdict.order.is_empty() => String::new(),
-            Some(Value::Nil) => say!(self.words.language, "value", "值"),
+            Some(Value::Nil) => translate!(self.words.language, "value", "值"),
             key => key.map(key_name).unwrap_or_default(),
         }
     }
@@ -124,10 +124,10 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     let mut legend = legend::shapes(case, &scene, &plan);
     let language = options.language;
     legend.extend(
-        (!band.is_empty()).then(|| say!(language, "Band: the value in that order.", "色带：按此顺序得到的值。")),
+        (!band.is_empty()).then(|| translate!(language, "Band: the value in that order.", "色带：按此顺序得到的值。")),
     );
-    legend.extend((!arrows.is_empty()).then(|| say!(language, "Arrow: has to come before.", "箭头：必须先于。")));
-    legend.extend((!faults.is_empty()).then(|| say!(language, "Hatched line: a fault.", "竖纹线：故障。")));
+    legend.extend((!arrows.is_empty()).then(|| translate!(language, "Arrow: has to come before.", "箭头：必须先于。")));
+    legend.extend((!faults.is_empty()).then(|| translate!(language, "Hatched line: a fault.", "竖纹线：故障。")));
     legend.extend(legend::omissions(case, &scene));
     Picture { pen, height: floor + 26.0, stops, window: scene.window, whole: scene.whole, legend }
 }
@@ -188,7 +188,7 @@ fn draw_points(pen: &mut Canvas, scene: &Scene, plan: &Plan) {
 
 fn draw_line(pen: &mut Canvas, case: &Case, (time, x): (i64, f64), (top, floor): (f64, f64)) {
     let (font, words) =
-        (Font::bold(12.5), say!(case.words.language, "from here no order is left", "此后再无可行的顺序"));
+        (Font::bold(12.5), translate!(case.words.language, "from here no order is left", "此后再无可行的顺序"));
     pen.polyline(&[(x, top - 4.0), (x, floor + 6.0)], Style::line(Colour::Bad, 2.5));
     pen.label(&[(x, top - 13.0)], font, Colour::Bad, &words);
     pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Colour::Bad, &case.words.clock.tick(time));

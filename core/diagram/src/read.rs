@@ -99,5 +99,5 @@ fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
 
 /// A file's words, short and without control characters.
 fn tidy(text: &str) -> String {
-    text::shortened(text.trim(), TEXT_MAX).replace(char::is_control, " ")
+    switchyard_text::shortened(text.trim(), TEXT_MAX).replace(char::is_control, " ")
 }

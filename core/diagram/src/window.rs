@@ -1,7 +1,7 @@
 //! The time window of a long recording, and its pages.
 
 use crate::clock::Clock;
-use crate::text::say;
+use switchyard_text::translate;
 
 /// So many things after a violation are never a reason to cut a short recording.
 const TAIL_MAX: usize = 20;
@@ -64,7 +64,7 @@ pub(crate) fn describe(clock: Clock, window: (i64, i64), whole: (i64, i64)) -> S
     let (from, to, end) = (clock.moment(window.0), clock.moment(window.1), clock.moment(whole.1));
     match window == whole {
         true => String::new(),
-        false => say!(
+        false => translate!(
             clock.language,
             "Shown: {from} to {to}; the end is at {end}.",
             "图中为 {from} 至 {to}，全程到 {end} 为止。"

@@ -2,8 +2,8 @@
 
 use crate::Language;
 use crate::clock::Clock;
-use crate::text::{say, shortened};
 use switchyard_history::{Access, Action, Consistency, History, Model, Operation, Value};
+use switchyard_text::{shortened, translate};
 
 /// The most accesses of a transaction that are named.
 const ACCESSES_MAX: usize = 6;
@@ -50,7 +50,7 @@ impl<'h> Labels<'h> {
     pub fn client(&self, index: usize) -> String {
         let client = self.operation(index).client;
         match &self.history.clients[client] {
-            Value::Int(number) => say!(self.language, "client {number}", "客户端 {number}"),
+            Value::Int(number) => translate!(self.language, "client {number}", "客户端 {number}"),
             _ => self.row(client),
         }
     }
@@ -59,8 +59,8 @@ impl<'h> Labels<'h> {
     pub fn name(&self, index: usize) -> String {
         let (client, label) = (self.client(index), self.label(index));
         match self.operation(index).action {
-            Action::Transaction(_) => say!(self.language, "{client}'s [{label}]", "{client} 的事务“{label}”"),
-            _ => say!(self.language, "{client}'s {label}", "{client} 的“{label}”"),
+            Action::Transaction(_) => translate!(self.language, "{client}'s [{label}]", "{client} 的事务“{label}”"),
+            _ => translate!(self.language, "{client}'s {label}", "{client} 的“{label}”"),
         }
     }
 
@@ -111,9 +111,11 @@ impl<'h> Labels<'h> {
             Action::Acquire | Action::Release | Action::Transaction(_) => String::new(),
         };
         match answer {
-            Some(Value::Flag(false)) => say!(self.language, "{asked} refused", "{asked} 被拒").trim_start().to_owned(),
+            Some(Value::Flag(false)) => {
+                translate!(self.language, "{asked} refused", "{asked} 被拒").trim_start().to_owned()
+            }
             Some(Value::Int(token)) if operation.action == Action::Acquire => {
-                say!(self.language, "token {token}", "令牌 {token}")
+                translate!(self.language, "token {token}", "令牌 {token}")
             }
             _ => asked,
         }
@@ -122,8 +124,8 @@ impl<'h> Labels<'h> {
     /// What an object holds: `x = 3`, or `held`.
     pub fn state(&self, key: &Value, state: &Value) -> String {
         match (self.history.model, state, key) {
-            (Model::Lock, Value::Flag(true), _) => say!(self.language, "held", "已占用"),
-            (Model::Lock, Value::Flag(false), _) => say!(self.language, "free", "空闲"),
+            (Model::Lock, Value::Flag(true), _) => translate!(self.language, "held", "已占用"),
+            (Model::Lock, Value::Flag(false), _) => translate!(self.language, "free", "空闲"),
             (_, _, Value::Nil) => state.to_string(),
             _ => format!("{} = {state}", key_name(key)),
         }
@@ -162,10 +164,12 @@ impl<'h> Labels<'h> {
         let shown = all.iter().take(ACCESSES_MAX).map(|access| {
             let key = key_name(access.key());
             match access {
-                Access::Read(..) if operation.answer().is_none() => say!(self.language, "read {key}", "读 {key}"),
-                Access::Read(_, value) => say!(self.language, "read {key} = {value}", "读 {key} = {value}"),
-                Access::Write(_, value) => say!(self.language, "write {key} = {value}", "写 {key} = {value}"),
-                Access::Append(_, value) => say!(self.language, "append {value} to {key}", "向 {key} 追加 {value}"),
+                Access::Read(..) if operation.answer().is_none() => translate!(self.language, "read {key}", "读 {key}"),
+                Access::Read(_, value) => translate!(self.language, "read {key} = {value}", "读 {key} = {value}"),
+                Access::Write(_, value) => translate!(self.language, "write {key} = {value}", "写 {key} = {value}"),
+                Access::Append(_, value) => {
+                    translate!(self.language, "append {value} to {key}", "向 {key} 追加 {value}")
+                }
             }
         });
         shown.chain((all.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")

@@ -28,7 +28,7 @@ mod variables;
 use super::assumed;
 use super::quantity::bytes;
 use super::tree::{each, entries, field, labels, misfit, need, note_others, read, text as word};
-use super::{FileLoader, Imported, counted};
+use super::{FileLoader, Imported};
 use files::Files;
 use project::Project;
 use std::collections::BTreeSet;
@@ -107,7 +107,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     let count = nodes.iter().map(|node| node.count).sum();
     services.iter_mut().for_each(|service| deploy::bound(service, count));
     let title = read(&root, "name", word)?.unwrap_or_else(|| name.to_owned());
-    let count = counted(services.len(), "service", "services");
+    let count = switchyard_text::count(services.len(), "service");
     let summary = format!(
         "{count} of a Compose file. It says nothing of machines, sizes of images and times to start: {}.",
         assumed::WORDS

@@ -10,8 +10,8 @@
 
 mod periodic;
 
+use super::Imported;
 use super::table::{self, ColumnMap, Kind, Reading, Table, TableError};
-use super::{Imported, counted};
 use std::collections::BTreeSet;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
@@ -41,7 +41,10 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Imported, 
     let scenario = Scenario {
         version: VERSION,
         title: name.to_owned(),
-        summary: format!("{} of a table, on a machine that just holds the largest.", counted(count, "task", "tasks")),
+        summary: format!(
+            "{} of a table, on a machine that just holds the largest.",
+            switchyard_text::count(count, "task")
+        ),
         seed: 1,
         nodes,
         until,

@@ -13,8 +13,8 @@ mod label;
 mod parser;
 mod token;
 
+use super::Imported;
 use super::tree::Ignored;
-use super::{Imported, counted};
 pub(super) use arrows::Arrows;
 use parser::{Graph, Vertex};
 use std::collections::{BTreeMap, BTreeSet};
@@ -101,8 +101,8 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
         title: if graph.name.is_empty() { name.to_owned() } else { graph.name.clone() },
         summary: format!(
             "{} of a graph, {} between them, on four nodes that each hold the largest.",
-            counted(graph.vertices.len(), "task", "tasks"),
-            counted(edges, "dependency", "dependencies")
+            switchyard_text::count(graph.vertices.len(), "task"),
+            switchyard_text::count(edges, "dependency")
         ),
         seed: 1,
         nodes: vec![node],

@@ -42,7 +42,7 @@ mod creation;
 mod rules;
 
 use super::tree::{Ignored, each, misfit, read};
-use super::{Imported, assumed, counted};
+use super::{Imported, assumed};
 use admission::Admission;
 use object::{Key, Object};
 use pod::Converted;
@@ -253,7 +253,7 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
             node.containers = Some(PODS);
         }
     }
-    let count = counted(services.len(), "workload", "workloads");
+    let count = switchyard_text::count(services.len(), "workload");
     let summary = format!("{count} of a Kubernetes manifest. What it does not say is assumed: {words}.");
     let assumed = assumed::scenario(services);
     let scenario = Scenario {

@@ -295,11 +295,6 @@ fn is_number(word: &str) -> bool {
     word.parse::<f64>().is_ok()
 }
 
-/// `1 task`, `2 tasks`.
-fn counted(count: usize, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
-}
-
 #[cfg(all(test, target_arch = "wasm32"))]
 #[macro_use]
 extern crate switchyard_support;

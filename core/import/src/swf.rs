@@ -16,7 +16,7 @@
 mod job;
 
 use super::table::UNIX;
-use super::{Imported, counted, incoming};
+use super::{Imported, incoming};
 use job::Job;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufRead;
@@ -142,8 +142,8 @@ fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut V
         version: VERSION,
         summary: format!(
             "{} of a parallel machine with {}, as they were recorded.",
-            counted(jobs.len(), "job", "jobs"),
-            counted(processors as usize, "processor", "processors")
+            switchyard_text::count(jobs.len(), "job"),
+            switchyard_text::count(processors as usize, "processor")
         ),
         title,
         seed: 1,

@@ -6,8 +6,8 @@
 //! with their processors. Data takes no time to move unless the scenario's network is given a `bandwidth`. Left out are
 //! memory, which is recorded in several units, commands, and energy.
 
+use super::Imported;
 use super::tree::{Ignored, each, field, misfit, need, note_others, read, text};
-use super::{Imported, counted};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
@@ -53,8 +53,8 @@ pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioErr
         title,
         summary: format!(
             "{} of a workflow, {} between them, as they were recorded.",
-            counted(tasks, "task", "tasks"),
-            counted(edges, "dependency", "dependencies")
+            switchyard_text::count(tasks, "task"),
+            switchyard_text::count(edges, "dependency")
         ),
         seed: 1,
         nodes: workflow.nodes,

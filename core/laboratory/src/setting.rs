@@ -7,7 +7,7 @@ use super::guarantee::Guarantee;
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{ControlPolicy, Datum, Details, ReplicaView, Role, Term, profile};
+use switchyard_consensus::{ControlPolicy, Datum, Details, ReplicaView, Role, Term, profile, term_noun};
 use switchyard_diagram::{Text, text};
 
 /// A parameter, another value, and in how many of 8 runs it is set. Of two lines for one parameter, the later counts.
@@ -124,7 +124,7 @@ pub(super) fn describe_replica(
 
 /// A term under its protocol's name for it, such as `ballot 1.3`.
 pub(super) fn describe_term(control: &ControlPolicy, term: Term) -> Text {
-    let en = profile(control.key()).map_or("term", |profile| profile.rosetta[0]);
+    let en = term_noun(control);
     let words = [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
     let zh = words.iter().find(|(known, _)| *known == en).map_or("任期", |(_, zh)| zh);
     let number = control.numbering().label(term);

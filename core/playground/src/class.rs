@@ -107,7 +107,7 @@ impl Class {
             }
             let exercise = name_in(&code).unwrap_or_default();
             let own = own.iter().find(|own| own.is_own() && own.name() == exercise);
-            let title = own.map_or("", |own| own.file().title.say(lang.pick("en", "zh"))).to_owned();
+            let title = own.map_or("", |own| own.file().title.say(lang.code())).to_owned();
             let verdict = *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, own));
             entries.push(ClassEntry { line, name, exercise: short(exercise), title, verdict, identical: None, code });
         }

@@ -3,28 +3,10 @@
 //! The command line writes a tree as HTML, and a page builds its elements from the same tree. Tags and classes are
 //! constants of the program, so a student's name can only ever be text.
 
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use std::fmt;
 
-/// The language of a document.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "lowercase")]
-#[non_exhaustive]
-pub enum Lang {
-    /// English.
-    #[default]
-    En,
-    /// Chinese.
-    Zh,
-}
-
-impl Lang {
-    /// The one of the two that is in this language.
-    pub fn pick<T>(self, english: T, chinese: T) -> T {
-        if self == Self::Zh { chinese } else { english }
-    }
-}
+pub use switchyard_text::Language as Lang;
 
 /// A text, or an element of HTML with its content.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

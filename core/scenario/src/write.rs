@@ -36,6 +36,12 @@ pub fn to_yaml(data: &impl Serialize) -> String {
     out
 }
 
+/// The same on one line.
+#[doc(hidden)]
+pub fn to_flow(data: &impl Serialize) -> String {
+    flow(&parse_own(&escaped(&serde_json::to_string(data).expect("plain data has text keys"))))
+}
+
 #[derive(Clone, Copy, PartialEq)]
 enum Layout {
     /// One entry a line, even when all would fit in one.

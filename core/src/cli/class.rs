@@ -1,6 +1,6 @@
 //! `switchyard class`: checks all completion codes in a text. An invalid code is a row of the table, not an error.
 
-use super::homework::Language;
+use super::homework::LanguageFlag;
 use super::{input, output, verify};
 use anyhow::{Context as _, Error, Result};
 use clap::{Args, ValueEnum};
@@ -18,7 +18,7 @@ pub struct Options {
     exercise: Vec<String>,
     /// The language of the table
     #[arg(long, default_value = "en")]
-    lang: Language,
+    lang: LanguageFlag,
     /// The output format
     #[arg(long, default_value = "text")]
     format: Format,

@@ -40,7 +40,7 @@ pub struct Options {
     title: Option<String>,
     /// The language of the pages
     #[arg(long, default_value = "en")]
-    lang: Language,
+    lang: LanguageFlag,
     /// Write only these pages [default: all sheets, then all answers]
     #[arg(long, value_name = "PAGES")]
     only: Option<Pages>,
@@ -53,7 +53,7 @@ pub struct Options {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-pub enum Language {
+pub enum LanguageFlag {
     /// English
     En,
     /// Chinese
@@ -76,11 +76,11 @@ enum Format {
     Json,
 }
 
-impl From<Language> for Lang {
-    fn from(language: Language) -> Self {
+impl From<LanguageFlag> for Lang {
+    fn from(language: LanguageFlag) -> Self {
         match language {
-            Language::En => Self::En,
-            Language::Zh => Self::Zh,
+            LanguageFlag::En => Self::En,
+            LanguageFlag::Zh => Self::Zh,
         }
     }
 }

@@ -57,7 +57,7 @@ impl Query {
     /// HTML that shows a subject in another page: a figure where its script runs, and a frame where it does not.
     pub fn snippet(&self, page: &str, link: &str, title: &str, language: Language) -> String {
         let site = page.rsplit_once("lab/").map_or(page, |(site, _)| site);
-        let spoken = say!(language, "en", "zh");
+        let spoken = language.code();
         let pairs = self.pairs();
         let frame = format!("{page}?embed&language={spoken}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
         let model = self.consistency.as_deref().map(|key| format!(" data-consistency=\"{}\"", escaped(key)));

@@ -1,6 +1,7 @@
 //! Fields and signs that several parts of the page have.
 
 use switchyard_diagram::Language;
+use switchyard_text::translate;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{
     AttrValue, Callback, Event, Html, MouseEvent, NodeRef, Properties, TargetCast, component, html, use_effect,
@@ -100,7 +101,7 @@ pub fn problem(id: &'static str, words: &str) -> Html {
 
 /// The sentence for a worker that did not load or has crashed.
 pub fn lost(language: Language, reason: &str) -> String {
-    say!(
+    translate!(
         language,
         "The program in the background stopped, or did not load. Try again. {reason}",
         "后台程序已停止，或者没有加载成功。请重试。{reason}"

@@ -2,6 +2,7 @@
 
 use crate::controls::problem;
 use switchyard_diagram::Language;
+use switchyard_text::translate;
 use web_sys::HtmlTextAreaElement;
 use yew::{
     Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_effect_with, use_node_ref,
@@ -55,8 +56,8 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
     let marked = wrong.unwrap_or(lines + 1);
     html! {
         <section class="card editing" aria-labelledby="editor-title">
-            <h2 id="editor-title">{ say!(language, "Text", "文本") }</h2>
-            <p class="soft">{ say!(
+            <h2 id="editor-title">{ translate!(language, "Text", "文本") }</h2>
+            <p class="soft">{ translate!(
                 language,
                 "A scenario in YAML, a link of the playground, or a history: client,operation,key,value,called,answered.",
                 "可以是 YAML 场景、演练场的链接，或一段历史：client,operation,key,value,called,answered。"
@@ -68,12 +69,12 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
                     { numbers(marked + 1, lines) }
                 </pre>
                 <textarea ref={node} id="editor" data-testid="editor" aria-labelledby="editor-title" aria-invalid={error.is_some().to_string()}
-                    rows={(lines + 1).max(6).to_string()} placeholder={say!(language, "A text of more than 100 kB is not shown here.", "超过 100 kB 的文本不在这里显示。")}
+                    rows={(lines + 1).max(6).to_string()} placeholder={translate!(language, "A text of more than 100 kB is not shown here.", "超过 100 kB 的文本不在这里显示。")}
                     wrap="off" spellcheck="false" autocapitalize="off" value={(*draft).clone()} {oninput} {onkeydown} />
             </div>
             if let Some(error) = error { { problem("editor-error", error) } }
             <p class="row">
-                <button class="main" data-testid="run" {onclick}>{ say!(language, "Run", "运行") }</button>
+                <button class="main" data-testid="run" {onclick}>{ translate!(language, "Run", "运行") }</button>
                 <span class="soft keys"><kbd>{ "Ctrl" }</kbd>{ " + " }<kbd>{ "Enter" }</kbd></span>
             </p>
         </section>

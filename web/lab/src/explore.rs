@@ -4,6 +4,7 @@ use crate::connection::{Connection, Source};
 use crate::controls::{Number, count, lost, number, problem, verdict_sign};
 use crate::protocol::{Exploration, Outcome, Reply, Request};
 use switchyard_diagram::Language;
+use switchyard_text::translate;
 use yew::{Callback, Component, Context, Html, NodeRef, Properties, SubmitEvent, html};
 
 /// How many states are visited unless the reader says otherwise, and at most: a worker has 4 GB or less.
@@ -85,23 +86,23 @@ impl Component for Explore {
             State::Over(exploration) => explored(cx.props(), exploration),
             State::Cancelled(states) => {
                 let states = count(*states);
-                html! { <p class="result">{ say!(language, "Cancelled. States visited: {states}.", "已取消。已访问 {states} 个状态。") }</p> }
+                html! { <p class="result">{ translate!(language, "Cancelled. States visited: {states}.", "已取消。已访问 {states} 个状态。") }</p> }
             }
             _ => Html::default(),
         };
         html! {
             <section aria-labelledby="explore-title">
-                <h2 id="explore-title">{ say!(language, "Explore all interleavings", "遍历所有交错") }</h2>
-                <p class="soft">{ say!(
+                <h2 id="explore-title">{ translate!(language, "Explore all interleavings", "遍历所有交错") }</h2>
+                <p class="soft">{ translate!(
                     language,
                     "Model checking: visits every reachable state, breadth first, so a counterexample is a shortest one.",
                     "模型检验：按广度优先访问所有可达的状态，因此找到的反例一定最短。"
                 ) }</p>
                 <form class="fields" {onsubmit} novalidate={running}>
-                    <Number node={&self.states} id="states" label={say!(language, "States", "状态数")} usual={count(STATES)} most={STATES_MAX} />
-                    <Number node={&self.depth} id="depth" label={say!(language, "Depth", "深度")} usual={say!(language, "any", "不限")} most={DEPTH_MAX} />
+                    <Number node={&self.states} id="states" label={translate!(language, "States", "状态数")} usual={count(STATES)} most={STATES_MAX} />
+                    <Number node={&self.depth} id="depth" label={translate!(language, "Depth", "深度")} usual={translate!(language, "any", "不限")} most={DEPTH_MAX} />
                     <button class={(!running).then_some("main")} id="explore" data-testid="explore">
-                        { if running { say!(language, "Cancel", "取消") } else { say!(language, "Explore", "遍历") } }
+                        { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Explore", "遍历") } }
                     </button>
                 </form>
                 if let State::Running { seen, .. } = &self.state { { progress(seen, language) } }
@@ -126,7 +127,7 @@ fn progress(seen: &Exploration, language: Language) -> Html {
     let (states, depth) = (count(seen.states), seen.depth);
     html! {
         <label class="progress" data-testid="explore-progress">
-            <progress />{ say!(language, "{states} states, depth {depth}", "{states} 个状态，深度 {depth}") }
+            <progress />{ translate!(language, "{states} states, depth {depth}", "{states} 个状态，深度 {depth}") }
         </label>
     }
 }
@@ -135,17 +136,17 @@ fn explored(props: &Props, exploration: &Exploration) -> Html {
     let language = props.language;
     let refuted = exploration.properties.iter().any(|it| it.holds == Some(false) && it.text.is_some());
     let title = match (refuted, exploration.complete) {
-        (true, _) => say!(language, "There is a counterexample", "存在反例"),
-        (false, true) => say!(language, "Every state was visited", "已访问全部状态"),
-        (false, false) => say!(language, "Stopped at a limit", "已达到上限"),
+        (true, _) => translate!(language, "There is a counterexample", "存在反例"),
+        (false, true) => translate!(language, "Every state was visited", "已访问全部状态"),
+        (false, false) => translate!(language, "Stopped at a limit", "已达到上限"),
     };
     html! {
         <div class="result">
             <h3>{ title }</h3>
             <dl class="measured">
-                <div><dt>{ say!(language, "states", "状态") }</dt><dd>{ count(exploration.states) }</dd></div>
-                <div><dt>{ say!(language, "transitions", "转移") }</dt><dd>{ count(exploration.transitions) }</dd></div>
-                <div><dt>{ say!(language, "depth", "深度") }</dt><dd>{ exploration.depth }</dd></div>
+                <div><dt>{ translate!(language, "states", "状态") }</dt><dd>{ count(exploration.states) }</dd></div>
+                <div><dt>{ translate!(language, "transitions", "转移") }</dt><dd>{ count(exploration.transitions) }</dd></div>
+                <div><dt>{ translate!(language, "depth", "深度") }</dt><dd>{ exploration.depth }</dd></div>
             </dl>
             <ul class="properties">{ for exploration.properties.iter().map(|outcome| property(props, outcome)) }</ul>
         </div>
@@ -155,20 +156,20 @@ fn explored(props: &Props, exploration: &Exploration) -> Html {
 fn property(props: &Props, outcome: &Outcome) -> Html {
     let (language, steps) = (props.language, outcome.steps);
     let expected = match outcome.expect.as_str() {
-        "sometimes" => say!(language, "Sometimes", "有时成立"),
-        "eventually" => say!(language, "Eventually", "最终成立"),
-        _ => say!(language, "Always", "始终成立"),
+        "sometimes" => translate!(language, "Sometimes", "有时成立"),
+        "eventually" => translate!(language, "Eventually", "最终成立"),
+        _ => translate!(language, "Always", "始终成立"),
     };
     let verdict = match outcome.holds {
-        Some(true) => say!(language, "{expected}: yes", "{expected}：是"),
-        Some(false) => say!(language, "{expected}: no", "{expected}：否"),
-        None => say!(language, "{expected}: not decided", "{expected}：未能判定"),
+        Some(true) => translate!(language, "{expected}: yes", "{expected}：是"),
+        Some(false) => translate!(language, "{expected}: no", "{expected}：否"),
+        None => translate!(language, "{expected}: not decided", "{expected}：未能判定"),
     };
     let (id, path) = match outcome.holds {
         Some(false) => {
-            ("counterexample", say!(language, "Show the {steps}-step counterexample", "显示反例（{steps} 步）"))
+            ("counterexample", translate!(language, "Show the {steps}-step counterexample", "显示反例（{steps} 步）"))
         }
-        _ => ("example", say!(language, "Show the {steps}-step example", "显示例子（{steps} 步）")),
+        _ => ("example", translate!(language, "Show the {steps}-step example", "显示例子（{steps} 步）")),
     };
     html! {
         <li>

@@ -6,6 +6,7 @@ use crate::picture::Picture;
 use crate::protocol::{DrawOptions, Reply, Request};
 use std::rc::Rc;
 use switchyard_diagram::Drawing;
+use switchyard_text::translate;
 use yew::{Component, Context, Html, Properties, html};
 
 /// Which run, and what about it.
@@ -81,18 +82,18 @@ impl Component for Futures {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let (language, worded) = (cx.props().options.language, &cx.props().worded);
-        let title = say!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
+        let title = translate!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
         let button = match (&self.connection, &self.curve) {
-            (None, _) => say!(language, "Sample futures", "模拟其他可能"),
-            (Some(_), None) => say!(language, "Cancel", "取消"),
-            (Some(_), Some(_)) => say!(language, "Close", "关闭"),
+            (None, _) => translate!(language, "Sample futures", "模拟其他可能"),
+            (Some(_), None) => translate!(language, "Cancel", "取消"),
+            (Some(_), Some(_)) => translate!(language, "Close", "关闭"),
         };
         html! {
             <section class="card futures" aria-labelledby="futures-title">
                 <header>
                     <div>
                         <h2 id="futures-title">{ &title }</h2>
-                        <p class="soft">{ say!(
+                        <p class="soft">{ translate!(
                             language,
                             "The run is continued from earlier moments with other seeds, and the curve counts how often this comes true: {worded}.",
                             "从较早的各个时刻起，换一组随机数继续运行。曲线表示其中有多少次出现“{worded}”。"

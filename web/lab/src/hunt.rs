@@ -9,6 +9,7 @@ use crate::protocol::{Counterexample, Reply, Request};
 use js_sys::Date;
 use ranges::Ranges;
 use switchyard_diagram::{Language, Text};
+use switchyard_text::translate;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, Properties, SubmitEvent, TargetCast, html};
 
@@ -105,8 +106,8 @@ impl Component for Hunt {
         let running = matches!(self.state, State::Running { .. });
         html! {
             <section aria-labelledby="hunt-title">
-                <h2 id="hunt-title">{ say!(language, "Hunt for a run", "搜寻一次运行") }</h2>
-                <p class="soft">{ say!(
+                <h2 id="hunt-title">{ translate!(language, "Hunt for a run", "搜寻一次运行") }</h2>
+                <p class="soft">{ translate!(
                     language,
                     "Tries seed after seed, and shrinks the run that it finds.",
                     "逐个尝试随机种子，再收缩找到的运行。"
@@ -114,10 +115,10 @@ impl Component for Hunt {
                 <form {onsubmit} novalidate={running}>
                     { conditions(cx.props(), running) }
                     <div class="fields">
-                        <Number node={&self.seeds} id="seeds" label={say!(language, "Seeds", "种子数")} usual={count(SEEDS)} most={SEEDS_MAX} />
-                        <Number node={&self.threads} id="threads" label={say!(language, "Threads", "线程数")} usual={usual_threads().to_string()} most={cores() as u64} />
+                        <Number node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} usual={count(SEEDS)} most={SEEDS_MAX} />
+                        <Number node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} usual={usual_threads().to_string()} most={cores() as u64} />
                         <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
-                            { if running { say!(language, "Cancel", "取消") } else { say!(language, "Hunt", "搜寻") } }
+                            { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Hunt", "搜寻") } }
                         </button>
                     </div>
                 </form>
@@ -173,12 +174,12 @@ impl Hunt {
         let (language, tried) = (props.language, count(ranges.tried()));
         let words = match (ranges.is_over(), ranges.best()) {
             (true, Some(counterexample)) => return found(props, counterexample, *seconds),
-            (true, None) => say!(
+            (true, None) => translate!(
                 language,
                 "Not found. Seeds tried: {tried}, in {seconds:.1} s. This is evidence, not proof.",
                 "没有找到。已尝试 {tried} 个种子，用时 {seconds:.1} 秒。这是证据，但不是证明。"
             ),
-            (false, _) => say!(language, "Cancelled. Seeds tried: {tried}.", "已取消。已尝试 {tried} 个种子。"),
+            (false, _) => translate!(language, "Cancelled. Seeds tried: {tried}.", "已取消。已尝试 {tried} 个种子。"),
         };
         html! { <p class="result">{ words }</p> }
     }
@@ -193,13 +194,13 @@ fn conditions(props: &Props, running: bool) -> Html {
         props.choose.reform(|event: InputEvent| (event.target_unchecked_into::<HtmlInputElement>().value(), true));
     html! {
         <fieldset class="conditions" disabled={running}>
-            <label for="conditions">{ say!(language, "Until", "条件") }</label>
+            <label for="conditions">{ translate!(language, "Until", "条件") }</label>
             <Select id="conditions" value={if props.typed { String::new() } else { props.condition.clone() }} {choose}>
                 { for props.conditions.iter().map(line) }
-                <option value="">{ say!(language, "a sentence of your own …", "自己用英文写一个……") }</option>
+                <option value="">{ translate!(language, "a sentence of your own …", "自己用英文写一个……") }</option>
             </Select>
             if props.typed {
-                <input type="text" data-testid="condition" aria-label={say!(language, "Your condition", "你的条件")} maxlength="500" required=true
+                <input type="text" data-testid="condition" aria-label={translate!(language, "Your condition", "你的条件")} maxlength="500" required=true
                     placeholder={props.conditions.last().map(|it| it.en.clone())} autocapitalize="off" spellcheck="false" {oninput} />
             }
         </fieldset>
@@ -211,7 +212,7 @@ fn progress(ranges: &Ranges, language: Language) -> Html {
     html! {
         <label class="progress" data-testid="hunt-progress">
             <progress max={ranges.end().to_string()} value={ranges.tried().to_string()} />
-            { say!(language, "{tried} of {all} seeds", "已尝试 {tried} 个种子，共 {all} 个") }
+            { translate!(language, "{tried} of {all} seeds", "已尝试 {tried} 个种子，共 {all} 个") }
         </label>
     }
 }
@@ -221,17 +222,17 @@ fn found(props: &Props, counterexample: &Counterexample, seconds: f64) -> Html {
     let (language, text) = (props.language, counterexample.text.clone());
     html! {
         <div class="result">
-            <h3>{ say!(language, "Found with seed {seed}", "用种子 {seed} 找到了") }</h3>
+            <h3>{ translate!(language, "Found with seed {seed}", "用种子 {seed} 找到了") }</h3>
             <dl class="measured">
-                <div><dt>{ say!(language, "seeds", "种子数") }</dt><dd>{ count(seed + 1) }</dd></div>
-                <div><dt>{ say!(language, "seconds", "秒") }</dt><dd>{ format!("{seconds:.1}") }</dd></div>
-                <div><dt>{ say!(language, "steps after shrinking", "步数（收缩前后）") }</dt><dd>{ format!("{steps_before} → {steps}") }</dd></div>
+                <div><dt>{ translate!(language, "seeds", "种子数") }</dt><dd>{ count(seed + 1) }</dd></div>
+                <div><dt>{ translate!(language, "seconds", "秒") }</dt><dd>{ format!("{seconds:.1}") }</dd></div>
+                <div><dt>{ translate!(language, "steps after shrinking", "步数（收缩前后）") }</dt><dd>{ format!("{steps_before} → {steps}") }</dd></div>
             </dl>
             <ol class="storyboard">{ for counterexample.storyboard.iter().map(|step| html! { <li>{ step.of(language) }</li> }) }</ol>
             if let Some(link) = &counterexample.playground {
-                <a class="button main" data-testid="found" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在演练场中打开") }</a>
+                <a class="button main" data-testid="found" href={format!("../play/#{link}")}>{ translate!(language, "Open in the playground", "在演练场中打开") }</a>
             } else {
-                <button data-testid="found" onclick={props.show.reform(move |_| text.clone())}>{ say!(language, "Show this run", "显示这次运行") }</button>
+                <button data-testid="found" onclick={props.show.reform(move |_| text.clone())}>{ translate!(language, "Show this run", "显示这次运行") }</button>
             }
         </div>
     }

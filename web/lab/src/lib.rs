@@ -13,16 +13,6 @@
 //! | `host` | messages to and from the page around an embedded figure |
 //! | `controls`, `browser` | shared fields, and the browser's interfaces |
 
-/// The words of one language, from two format strings that name their arguments.
-macro_rules! say {
-    ($language:expr, $en:literal, $zh:literal $(,)?) => {
-        match $language {
-            switchyard_diagram::Language::En => std::fmt::format(format_args!($en)),
-            switchyard_diagram::Language::Zh => std::fmt::format(format_args!($zh)),
-        }
-    };
-}
-
 pub mod protocol;
 mod connection;
 mod address;

@@ -2,6 +2,7 @@
 
 use crate::controls::{count, icon_button};
 use switchyard_diagram::Language;
+use switchyard_text::translate;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
@@ -46,11 +47,11 @@ impl<'p> Pager<'p> {
     fn describe(self, language: Language) -> String {
         let ((first, last), all) = (self.numbers(), count(self.pages.len() as u64));
         if self.is_on_a_page() {
-            say!(language, "Page {first} of {all}", "第 {first} 页，共 {all} 页")
+            translate!(language, "Page {first} of {all}", "第 {first} 页，共 {all} 页")
         } else if first == last {
-            say!(language, "Part of page {first} of {all}", "第 {first} 页的一部分，共 {all} 页")
+            translate!(language, "Part of page {first} of {all}", "第 {first} 页的一部分，共 {all} 页")
         } else {
-            say!(language, "Pages {first} to {last} of {all}", "第 {first} 至 {last} 页，共 {all} 页")
+            translate!(language, "Pages {first} to {last} of {all}", "第 {first} 至 {last} 页，共 {all} 页")
         }
     }
 
@@ -69,15 +70,15 @@ impl<'p> Pager<'p> {
             icon_button(id, label, path, page.map(|page| show.reform(move |_| page)))
         };
         html! {
-            <div class="pager" role="group" aria-label={say!(language, "Pages", "分页")}>
+            <div class="pager" role="group" aria-label={translate!(language, "Pages", "分页")}>
                 <label>
-                    { say!(language, "Page ", "第 ") }
+                    { translate!(language, "Page ", "第 ") }
                     <input type="number" min="1" max={self.pages.len().to_string()} data-testid="page" {value} {placeholder} {onchange} />
-                    { say!(language, " of {all}", " 页，共 {all} 页") }
+                    { translate!(language, " of {all}", " 页，共 {all} 页") }
                 </label>
                 <div class="moves">
-                    { button("previous-page", say!(language, "Previous page", "上一页"), "M10 3 5 8l5 5", self.previous()) }
-                    { button("next-page", say!(language, "Next page", "下一页"), "M6 3l5 5-5 5", self.next()) }
+                    { button("previous-page", translate!(language, "Previous page", "上一页"), "M10 3 5 8l5 5", self.previous()) }
+                    { button("next-page", translate!(language, "Next page", "下一页"), "M6 3l5 5-5 5", self.next()) }
                 </div>
                 <span class="unseen" role="status" data-testid="page-status">{ self.describe(language) }</span>
             </div>

@@ -3,6 +3,7 @@
 use crate::browser;
 use std::rc::Rc;
 use switchyard_diagram::{Drawing, Language, Stop};
+use switchyard_text::translate;
 use web_sys::Element;
 use yew::{
     AttrValue, Event, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, TargetCast, component, html,
@@ -70,7 +71,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     };
     let list = listed.setter();
     let ontoggle = move |event: Event| list.set(event.target_unchecked_into::<Element>().has_attribute("open"));
-    let hint = say!(
+    let hint = translate!(
         language,
         "Point at a part of the picture, or walk through it with the arrow keys.",
         "指向或点按图中的任一部分，也可以用方向键逐项查看。"
@@ -91,7 +92,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             <p class="legend">{ &drawing.legend }</p>
             if !drawing.stops.is_empty() {
                 <details class="transcript" {ontoggle}>
-                    <summary data-testid={format!("{id}-words")}>{ say!(language, "The picture in words", "图的文字版") }</summary>
+                    <summary data-testid={format!("{id}-words")}>{ translate!(language, "The picture in words", "图的文字版") }</summary>
                     if *listed {
                         <ol tabindex="0" data-testid={format!("{id}-list")}>
                             { for drawing.stops.iter().map(|stop| html! { <li>{ &stop.sentence }</li> }) }

@@ -2,6 +2,7 @@
 
 use crate::browser;
 use switchyard_diagram::Language;
+use switchyard_text::translate;
 use yew::{Callback, Html, MouseEvent, Properties, component, html, use_state_eq};
 
 /// What there is to share.
@@ -36,33 +37,33 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
     };
     let current = copied.as_ref().filter(|(text, _)| [address, snippet].iter().any(|it| it.as_ref() == Some(text)));
     let note = match (current, address) {
-        (Some((_, true)), _) => say!(language, "Copied.", "已复制。"),
-        (Some((_, false)), _) => say!(
+        (Some((_, true)), _) => translate!(language, "Copied.", "已复制。"),
+        (Some((_, false)), _) => translate!(
             language,
             "The browser refuses the clipboard here. Copy it from the address bar or the field.",
             "浏览器不允许此页使用剪贴板。请从地址栏或文本框中复制。"
         ),
-        (None, None) => say!(language, "This is too long for a link.", "内容太长，无法放进链接。"),
+        (None, None) => translate!(language, "This is too long for a link.", "内容太长，无法放进链接。"),
         (None, Some(_)) => String::new(),
     };
     html! {
         <section aria-labelledby="share-title">
-            <h2 id="share-title">{ say!(language, "Share", "分享") }</h2>
+            <h2 id="share-title">{ translate!(language, "Share", "分享") }</h2>
             <p class="row">
                 if let Some(address) = address {
-                    <button data-testid="copy-link" onclick={copy(address)}>{ say!(language, "Copy link", "复制链接") }</button>
+                    <button data-testid="copy-link" onclick={copy(address)}>{ translate!(language, "Copy link", "复制链接") }</button>
                 }
                 if let Some(save) = save_figure {
-                    <button data-testid="save-figure" onclick={save}>{ say!(language, "Save SVG", "保存 SVG") }</button>
+                    <button data-testid="save-figure" onclick={save}>{ translate!(language, "Save SVG", "保存 SVG") }</button>
                 }
-                <button data-testid="save-text" onclick={save_text}>{ say!(language, "Save text", "保存文本") }</button>
+                <button data-testid="save-text" onclick={save_text}>{ translate!(language, "Save text", "保存文本") }</button>
             </p>
             if let Some(snippet) = snippet {
                 <details>
-                    <summary data-testid="embed">{ say!(language, "Embed in another page", "嵌入其他网页") }</summary>
+                    <summary data-testid="embed">{ translate!(language, "Embed in another page", "嵌入其他网页") }</summary>
                     <textarea class="snippet" data-testid="snippet" readonly=true rows="7" value={snippet.clone()}
-                        aria-label={say!(language, "HTML for your page", "用于你的网页的 HTML")} />
-                    <button onclick={copy(snippet)}>{ say!(language, "Copy HTML", "复制 HTML") }</button>
+                        aria-label={translate!(language, "HTML for your page", "用于你的网页的 HTML")} />
+                    <button onclick={copy(snippet)}>{ translate!(language, "Copy HTML", "复制 HTML") }</button>
                 </details>
             }
             <p class="soft" role="status" data-testid="share-note">{ note }</p>

@@ -1,6 +1,6 @@
 //! The parts of the header that every page has. `root` is the way from the page to the root of the site.
 
-use crate::{Node, Place, in_lang};
+use crate::{Node, Place};
 use switchyard_diagram::Language;
 
 /// The logo and the links to all places. A narrow page shows the second list, which opens without a script.
@@ -14,10 +14,10 @@ pub fn places(root: &str, language: Language, current: Option<Place>) -> Node {
         )
     };
     let links = || Node::new("div", &[], Place::ALL.map(link).into());
-    let site = in_lang(language, "Site", "网站导航");
+    let site = language.pick("Site", "网站导航");
     let here = Node::text("span", &[], current.map_or(site, |place| place.name(language)));
     let menu = Node::new("details", &[], vec![Node::new("summary", &[("data-testid", "places")], vec![here]), links()]);
-    let home = [root, in_lang(language, "", "zh/")].concat();
+    let home = [root, language.pick("", "zh/")].concat();
     let logo =
         Node::new("a", &[("class", "logo"), ("href", &home)], vec![logo(), Node::text("span", &[], "Switchyard")]);
     Node::new("nav", &[("class", "places"), ("aria-label", site)], vec![logo, links(), menu])
@@ -26,7 +26,7 @@ pub fn places(root: &str, language: Language, current: Option<Place>) -> Node {
 /// The button of the search. It is invisible until `header.js` has run.
 pub fn search(language: Language) -> Node {
     let glass = Node::text("path", &[("d", "M10.2 10.2a4.5 4.5 0 1 1 .1-.1l4.2 4.4")], "");
-    let label = Node::text("span", &[], in_lang(language, "Search", "搜索"));
+    let label = Node::text("span", &[], language.pick("Search", "搜索"));
     let attributes = [("type", "button"), ("class", "find"), ("data-testid", "search"), ("aria-haspopup", "dialog")];
     Node::new("button", &attributes, vec![icon("0 0 16 16", vec![glass]), label])
 }

@@ -63,20 +63,15 @@ impl Place {
     /// What it is called.
     pub fn name(self, language: Language) -> &'static str {
         let [_, english, chinese] = self.line();
-        in_lang(language, english, chinese)
+        language.pick(english, chinese)
     }
 
     /// Its address from the root of the site. A program has one page for both languages.
     pub fn address(self, language: Language) -> String {
         let page = match self {
             Self::Playground | Self::Laboratory => "/",
-            _ => in_lang(language, "/en/index.html", "/zh/index.html"),
+            _ => language.pick("/en/index.html", "/zh/index.html"),
         };
         [self.folder(), page].concat()
     }
-}
-
-/// The text for a language.
-pub fn in_lang(language: Language, english: &'static str, chinese: &'static str) -> &'static str {
-    if language == Language::Zh { chinese } else { english }
 }

@@ -10,7 +10,7 @@ pub mod search;
 
 use crate::learn::chapter::filled;
 use crate::learn::runs::Runs;
-use crate::{LANGUAGES, csp, frame, guide, in_lang, learn, manual, reference, sources};
+use crate::{LANGUAGES, csp, frame, guide, learn, manual, reference, sources};
 use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::MDBook;
 use mdbook_driver::book::{Book as Chapters, Chapter};
@@ -51,7 +51,7 @@ impl Book {
     /// A word of this book.
     pub fn word(&self, lang: Lang, name: &str) -> &'static str {
         let line = self.words.iter().chain(&WORDS).find(|(known, ..)| *known == name);
-        line.map_or("", |(_, english, chinese)| in_lang(lang, english, chinese))
+        line.map_or("", |(_, english, chinese)| lang.pick(english, chinese))
     }
 
     /// The runs of its own scenarios, and of those that come with the program.
@@ -287,7 +287,7 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
             false => paper::runs_once(&page),
         };
         for (name, english, chinese) in book.words.iter().chain(&WORDS) {
-            page = page.replace(&format!("[[{name}]]"), in_lang(lang, english, chinese));
+            page = page.replace(&format!("[[{name}]]"), lang.pick(english, chinese));
         }
         page = page.replace("[[other-lang]]", lang.other().tag()).replace("[[other-folder]]", folder_of(lang.other()));
         page = page.replace("[[root]]", &book.root()).replace("[[file]]", &file).replace("[[folder]]", folder_of(lang));

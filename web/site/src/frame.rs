@@ -2,7 +2,7 @@
 //!
 //! The frame is `static/landing/frame.html`. As in the books, `[[root]]` is the way to the site's root.
 
-use crate::{book, csp, in_lang};
+use crate::{book, csp};
 use anyhow::{Result, ensure};
 use std::fs;
 use std::path::Path;
@@ -21,8 +21,8 @@ const WORDS: [book::Word; 2] = [
 
 /// The header of a written page, whose twin in the other language is at `other`.
 pub fn header(place: Option<Place>, lang: Lang, other: &str) -> String {
-    let (tag, name) = (lang.other().tag(), in_lang(lang, "中文", "English"));
-    let theme = in_lang(lang, "Light or dark", "浅色或深色");
+    let (tag, name) = (lang.other().tag(), lang.pick("中文", "English"));
+    let theme = lang.pick("Light or dark", "浅色或深色");
     format!(
         "<header class=\"top\">{}{}<div class=\"tools\"><a href=\"{other}\" hreflang=\"{tag}\" lang=\"{tag}\" data-lang=\"{tag}\">{name}</a>\
          <button type=\"button\" data-theme-button title=\"{theme}\" aria-label=\"{theme}\" hidden><svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">\
@@ -54,7 +54,7 @@ impl Page<'_> {
     pub fn write(&self, out: &Path) -> Result<()> {
         let folder = |lang| match self.place {
             Some(place) => format!("{}/{}/", place.folder(), book::folder_of(lang)),
-            None => in_lang(lang, "", "zh/").to_owned(),
+            None => lang.pick("", "zh/").to_owned(),
         };
         let (lang, here) = (self.lang, folder(self.lang));
         let root = if here.is_empty() { "./".to_owned() } else { "../".repeat(here.matches('/').count()) };
@@ -71,7 +71,7 @@ impl Page<'_> {
             ("other", &other),
             ("root", &root),
         ];
-        let words = WORDS.map(|(name, english, chinese)| (name, in_lang(lang, english, chinese)));
+        let words = WORDS.map(|(name, english, chinese)| (name, lang.pick(english, chinese)));
         for (name, text) in parts.into_iter().chain(words) {
             page = page.replace(&format!("[[{name}]]"), text);
         }

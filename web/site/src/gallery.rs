@@ -7,10 +7,10 @@ mod headlines;
 mod related;
 mod thumbnail;
 
+use crate::LANGUAGES;
 use crate::book::folder_of;
 use crate::frame::Page;
 use crate::learn::element::escaped;
-use crate::{LANGUAGES, in_lang};
 use anyhow::Result;
 use card::{Card, Topic};
 use serde_json::{Value, json};
@@ -65,8 +65,7 @@ pub fn build(out: &Path) -> Result<()> {
     for (lang, folder) in LANGUAGES {
         let topics = card::topics(lang)?;
         let title = &format!("Switchyard · {}", Place::Scenarios.name(lang));
-        let description = in_lang(
-            lang,
+        let description = lang.pick(
             "Each is a run of the simulator. Open one, change a setting, break something, and rewind.",
             "每个场景都是模拟器的一次真实运行。打开它，改一个参数，制造故障，再倒回去看。",
         );
@@ -104,8 +103,8 @@ fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
     format!(
         "<div class=\"gallery\"><h1>{}</h1><p class=\"lead\">{description}</p>\
          <nav aria-label=\"{}\"><ul class=\"topics\">{links}</ul></nav><div>\n{sections}</div></div>",
-        in_lang(lang, "Scenarios and experiments", "场景与实验"),
-        in_lang(lang, "Topics", "主题"),
+        lang.pick("Scenarios and experiments", "场景与实验"),
+        lang.pick("Topics", "主题"),
     )
 }
 
@@ -116,8 +115,8 @@ fn list(cards: &[Card], lang: Lang) -> String {
 
 fn tools(lang: Lang) -> [Value; 3] {
     TOOLS.map(|(address, keywords, words)| {
-        let [page, text] = words.map(|[english, chinese]| in_lang(lang, english, chinese));
-        let (href, kind) = (format!("../../{address}"), in_lang(lang, "Tool", "工具"));
+        let [page, text] = words.map(|[english, chinese]| lang.pick(english, chinese));
+        let (href, kind) = (format!("../../{address}"), lang.pick("Tool", "工具"));
         json!({ "href": href, "kind": kind, "page": page, "title": "", "text": text, "keywords": keywords })
     })
 }

@@ -6,7 +6,7 @@ mod scorm;
 use crate::book::{Book, folder_of, read, source};
 use crate::learn::element::escaped;
 use crate::learn::{self, exercise::Written};
-use crate::{in_lang, sources};
+use crate::sources;
 use anyhow::{Context as _, Result};
 use mdbook_driver::book::Book as Chapters;
 use std::fs;
@@ -108,7 +108,7 @@ fn policy(file: &str) -> Result<String> {
 
 /// The keys of the playground, by what they are about.
 fn keys(lang: Lang) -> String {
-    let head = [in_lang(lang, "Key", "键"), in_lang(lang, "What it does", "作用")];
+    let head = [lang.pick("Key", "键"), lang.pick("What it does", "作用")];
     let groups = [(Group::Time, Text::GroupTime), (Group::Node, Text::GroupNodes), (Group::Page, Text::GroupPage)];
     let mut out = format!("| {} | {} |\n| --- | --- |\n", head[0], head[1]);
     for (group, name) in groups {
@@ -125,10 +125,10 @@ fn keys(lang: Lang) -> String {
 fn exercises(lang: Lang) -> Result<String> {
     let lessons = read(learn::BOOK.source, lang)?;
     let head = [
-        in_lang(lang, "Exercise", "练习"),
-        in_lang(lang, "Lesson", "课程"),
-        in_lang(lang, "To bring about, in order", "依次做到"),
-        in_lang(lang, "Allowed", "允许的操作"),
+        lang.pick("Exercise", "练习"),
+        lang.pick("Lesson", "课程"),
+        lang.pick("To bring about, in order", "依次做到"),
+        lang.pick("Allowed", "允许的操作"),
     ];
     let mut rows = String::new();
     for (key, _) in EXERCISES {
@@ -154,7 +154,7 @@ fn exercises(lang: Lang) -> Result<String> {
         );
     }
     let head: String = head.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();
-    let title = in_lang(lang, "Exercises", "练习");
+    let title = lang.pick("Exercises", "练习");
     Ok(format!(
         "<div class=\"table-wrapper\" role=\"region\" aria-label=\"{title}\" tabindex=\"0\"><table><thead><tr>{head}</tr></thead><tbody>{rows}</tbody></table></div>"
     ))

@@ -8,7 +8,7 @@ use crate::learn::chapter::FIGURE;
 use crate::learn::element::{escaped, replace};
 use crate::learn::runs::Runs;
 use crate::learn::{self, figure, history, marker};
-use crate::{LANGUAGES, gallery, in_lang, reference};
+use crate::{LANGUAGES, gallery, reference};
 use anyhow::{Context as _, Result};
 use mdbook_driver::book::BookItem;
 use std::path::Path;
@@ -25,14 +25,11 @@ pub fn build(out: &Path) -> Result<()> {
     let runs = learn::BOOK.runs();
     for (lang, folder) in LANGUAGES {
         let body = &body(lang, folder, &runs).with_context(|| format!("landing/{folder}.html"))?;
-        let title = in_lang(
-            lang,
+        let title = lang.pick(
             "Switchyard: watch a cluster agree, schedule, fail and recover",
             "Switchyard：观察集群怎样达成共识、调度任务、发生故障与恢复",
         );
-        let description = in_lang(
-            lang,
-            "A deterministic simulator of a distributed scheduler with its consensus, in your browser and on your command line. Break it, rewind it, compare, check and share it.",
+        let description = lang.pick("A deterministic simulator of a distributed scheduler with its consensus, in your browser and on your command line. Break it, rewind it, compare, check and share it.",
             "分布式调度器及其共识协议的确定性模拟器，在浏览器和命令行中运行。可以制造故障、回到过去、比较、检查并分享。",
         );
         Page { place: None, lang, title, description, body }.write(out)?;

@@ -16,7 +16,6 @@ mod csp;
 
 use std::path::{Path, PathBuf};
 use switchyard_picture::text::Lang;
-use switchyard_places::in_lang;
 
 /// Both languages with the names of their folders.
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];

@@ -12,7 +12,7 @@ mod types;
 use crate::book::{Book, folder_of, source};
 use crate::learn::element::escaped;
 use crate::learn::runs::Runs;
-use crate::{in_lang, sources};
+use crate::sources;
 use anyhow::Result;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
 use std::fs;
@@ -123,7 +123,7 @@ fn captioned(text: &str, lang: Lang) -> String {
         let Some((fence, option)) = line.split_once(',').filter(|_| line.starts_with("```")) else {
             return format!("{line}\n");
         };
-        let output = (option == "output").then(|| in_lang(lang, "Output (excerpt)", "输出（节选）"));
+        let output = (option == "output").then(|| lang.pick("Output (excerpt)", "输出（节选）"));
         match option.strip_prefix("file=").or(output) {
             Some(caption) => format!("<p class=\"caption\">{}</p>\n\n{fence}\n", escaped(caption)),
             None => format!("{fence}\n"),

@@ -2,12 +2,12 @@
 
 use crate::address;
 use crate::state::Scene;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// `path` is such as `nodes.0.cpu`; the manual's page resolves it. The link opens a tab of its own, so that edits are kept.
 pub fn field_link(scene: &Scene, path: &str, testid: &'static str) -> Html {
-    let folder = if scene.ui.lang == Lang::Zh { "zh" } else { "en" };
+    let folder = scene.ui.lang.code();
     let href = [&address::site(), "manual/", folder, "/fields.html#at=", path].concat();
     let name = if path.is_empty() { scene.translate(Text::AllFields) } else { path };
     html! { <a class="field-link" {href} target="_blank" data-testid={testid}>{ scene.translate(Text::InManual) }{ name }</a> }

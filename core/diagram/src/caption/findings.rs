@@ -1,9 +1,9 @@
 //! Sentences for the findings of the weaker models, of fencing and of transactions.
 
 use crate::Language;
-use crate::text::{count, say};
 use crate::words::{Labels, key_name};
 use switchyard_history::verdict::{Anomaly, Dependency, Edge, Finding};
+use switchyard_text::{count, translate};
 
 /// The most steps of a cycle that are described.
 const STEPS_MAX: usize = 8;
@@ -26,19 +26,19 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
     match *finding {
         Finding::ThinAir { read } => {
             let read = words.name(read);
-            say!(language, "{read} returns a value that had not been written", "{read}返回了尚未写入的值")
+            translate!(language, "{read} returns a value that had not been written", "{read}返回了尚未写入的值")
         }
         Finding::Missed { read, missed } => {
             let (read, missed) = (words.name(read), words.name(missed));
-            say!(language, "{read} misses {missed}", "{read}漏掉了 {missed}")
+            translate!(language, "{read} misses {missed}", "{read}漏掉了 {missed}")
         }
         Finding::Reordered { earlier, later } => {
             let (earlier, later) = (words.name(earlier), words.name(later));
-            say!(language, "the store puts {later} before {earlier}", "存储把 {later}排在了 {earlier}之前")
+            translate!(language, "the store puts {later} before {earlier}", "存储把 {later}排在了 {earlier}之前")
         }
         Finding::Circle { ref operations } => {
             let length = operations.len();
-            say!(
+            translate!(
                 language,
                 "{length} operations have to precede one another in a cycle",
                 "{length} 个操作的先后关系构成环"
@@ -46,11 +46,11 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
         }
         Finding::Stale { read, versions, .. } => {
             let (read, behind) = (words.name(read), count(versions, "version"));
-            say!(language, "{read} is {behind} behind", "{read}落后了 {versions} 个版本")
+            translate!(language, "{read} is {behind} behind", "{read}落后了 {versions} 个版本")
         }
         Finding::TokenNotHigher { earlier, later } => {
             let (earlier, later) = (words.client(earlier), words.client(later));
-            say!(
+            translate!(
                 language,
                 "{later} gets no higher token than {earlier} had",
                 "{later} 得到的令牌不比 {earlier} 此前的大"
@@ -58,7 +58,7 @@ pub(super) fn headline(words: &Labels, finding: &Finding) -> String {
         }
         Finding::NotFenced { write, token, newer, highest } => {
             let (late, newer) = (words.client(write), words.client(newer));
-            say!(
+            translate!(
                 language,
                 "{late} writes with token {token} after {newer} has written with token {highest}",
                 "{newer} 已用令牌 {highest} 写入，{late} 随后仍用令牌 {token} 写入"
@@ -74,68 +74,68 @@ pub(super) fn reasons(words: &Labels, finding: &Finding) -> Vec<(String, String)
         Finding::ThinAir { read } => {
             let read = words.name(read);
             let answer =
-                say!(language, "No write that can precede {read} has it.", "可能先于 {read}的写都没有这个值。");
-            (say!(language, "Where is the value from?", "这个值从何而来？"), answer)
+                translate!(language, "No write that can precede {read} has it.", "可能先于 {read}的写都没有这个值。");
+            (translate!(language, "Where is the value from?", "这个值从何而来？"), answer)
         }
         Finding::Missed { read, missed } => {
             let (read, missed) = (words.name(read), words.name(missed));
-            let answer = say!(
+            let answer = translate!(
                 language,
                 "No: {read} must see {missed}, but returns an older value.",
                 "不可以：{read}必须看到 {missed}，却返回了更旧的值。"
             );
-            (say!(language, "May the read lag?", "这次读可以滞后吗？"), answer)
+            (translate!(language, "May the read lag?", "这次读可以滞后吗？"), answer)
         }
         Finding::Reordered { earlier, later } => {
             let (client, earlier, later) = (words.client(later), words.name(earlier), words.name(later));
-            let answer = say!(
+            let answer = translate!(
                 language,
                 "No: {client} knew of {earlier} when it called {later}.",
                 "不是：{client} 在调用 {later}时已经知道 {earlier}。"
             );
-            (say!(language, "Are the writes concurrent?", "这两次写是并发的吗？"), answer)
+            (translate!(language, "Are the writes concurrent?", "这两次写是并发的吗？"), answer)
         }
         Finding::Circle { ref operations } => {
             let names = operations.iter().take(STEPS_MAX).map(|&index| words.name(index));
             let names: Vec<_> = names.chain((operations.len() > STEPS_MAX).then(|| "…".to_owned())).collect();
-            let names = names.join(&say!(language, "; ", "、"));
-            let answer = say!(
+            let names = names.join(&translate!(language, "; ", "、"));
+            let answer = translate!(
                 language,
                 "None: each of these has to precede the next, and the last the first: {names}.",
                 "没有：{names}，每一个都必须先于下一个，而最后一个又必须先于第一个。"
             );
-            (say!(language, "Which comes first?", "有最先发生的操作吗？"), answer)
+            (translate!(language, "Which comes first?", "有最先发生的操作吗？"), answer)
         }
         Finding::Stale { missed, behind, .. } => {
             let (missed, behind) = (words.name(missed), words.clock.duration(behind));
-            let answer = say!(
+            let answer = translate!(
                 language,
                 "The read began {behind} after the answer to {missed}.",
                 "{missed}得到应答后过了 {behind}，这次读才开始。"
             );
-            (say!(language, "How long behind?", "落后了多久？"), answer)
+            (translate!(language, "How long behind?", "落后了多久？"), answer)
         }
         Finding::TokenNotHigher { earlier, later } => {
             let (earlier, later) = (words.name(earlier), words.name(later));
-            let answer = say!(
+            let answer = translate!(
                 language,
                 "Tokens do not show the resource that {later} is newer than {earlier}.",
                 "资源无法凭令牌看出 {later}晚于 {earlier}。"
             );
-            (say!(language, "Why must tokens rise?", "令牌为何必须递增？"), answer)
+            (translate!(language, "Why must tokens rise?", "令牌为何必须递增？"), answer)
         }
         Finding::NotFenced { write, newer, highest, .. } => {
             let (write, newer) = (words.name(write), words.name(newer));
-            let answer = say!(
+            let answer = translate!(
                 language,
                 "The resource had seen token {highest} with {newer}, so it had to refuse {write}.",
                 "资源已从 {newer}见到令牌 {highest}，本应拒绝 {write}。"
             );
-            (say!(language, "What should have happened?", "本应如何？"), answer)
+            (translate!(language, "What should have happened?", "本应如何？"), answer)
         }
         Finding::Anomaly { anomaly, ref edges } => {
             let (name, sentence) = timed(finding, language).unwrap_or_else(|| meaning(anomaly, language));
-            let head = (say!(language, "Why {name}?", "为何是{name}？"), sentence);
+            let head = (translate!(language, "Why {name}?", "为何是{name}？"), sentence);
             let edges = &edges[..edges.len().min(STEPS_MAX)];
             let in_time = finding.real_time().into_iter().take(STEPS_MAX).map(|step| real_time(words, step));
             return [head].into_iter().chain(edges.iter().map(|it| edge(words, it, edges))).chain(in_time).collect();
@@ -153,7 +153,7 @@ fn edge(words: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
         let client = words.client(index);
         match cycle.iter().any(|edge| is_sibling(edge.from) || is_sibling(edge.to)) {
             true => words.name(index),
-            false => say!(language, "{client}'s transaction", "{client} 的事务"),
+            false => translate!(language, "{client}'s transaction", "{client} 的事务"),
         }
     };
     let (from, to) = (name(edge.from), name(edge.to));
@@ -161,22 +161,32 @@ fn edge(words: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
         (first, second) if first == second => (from.clone(), to.clone()),
         clients => clients,
     };
-    let order = say!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
-    let place = say!(language, "Where?", "发生在哪里？");
+    let order = translate!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
+    let place = translate!(language, "Where?", "发生在哪里？");
     match edge.dependency {
-        _ if edge.from == edge.to => (place, say!(language, "In {from}, on {key}.", "在 {from}中，键为 {key}。")),
-        Dependency::Rr => (place, say!(language, "In {from} and {to}, on {key}.", "在 {from}和 {to}中，键为 {key}。")),
+        _ if edge.from == edge.to => (place, translate!(language, "In {from}, on {key}.", "在 {from}中，键为 {key}。")),
+        Dependency::Rr => {
+            (place, translate!(language, "In {from} and {to}, on {key}.", "在 {from}和 {to}中，键为 {key}。"))
+        }
         Dependency::Ww => (
             order,
-            say!(language, "ww: {from} writes {key}, and {to} overwrites it.", "ww：{from}写入的 {key} 被 {to}覆盖。"),
+            translate!(
+                language,
+                "ww: {from} writes {key}, and {to} overwrites it.",
+                "ww：{from}写入的 {key} 被 {to}覆盖。"
+            ),
         ),
         Dependency::Wr => (
             order,
-            say!(language, "wr: {from} writes {key}, and {to} reads that.", "wr：{from}写入的 {key} 被 {to}读到。"),
+            translate!(
+                language,
+                "wr: {from} writes {key}, and {to} reads that.",
+                "wr：{from}写入的 {key} 被 {to}读到。"
+            ),
         ),
         Dependency::Rw => (
             order,
-            say!(
+            translate!(
                 language,
                 "rw: {from} reads {key} before {to} changes it.",
                 "rw：{from}读 {key} 时没有看到 {to}的写。"
@@ -187,23 +197,23 @@ fn edge(words: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
 
 fn real_time(words: &Labels, (earlier, later): (usize, usize)) -> (String, String) {
     let (language, earlier, later) = (words.language, words.name(earlier), words.name(later));
-    let answer = say!(
+    let answer = translate!(
         language,
         "Real time: it is answered before the other is called.",
         "真实时间：前者得到应答之后，后者才被调用。"
     );
-    (say!(language, "Why {earlier} before {later}?", "为何 {earlier}先于 {later}？"), answer)
+    (translate!(language, "Why {earlier} before {later}?", "为何 {earlier}先于 {later}？"), answer)
 }
 
 /// The name and the sentence of a cycle that needs real time.
 fn timed(finding: &Finding, language: Language) -> Option<(String, String)> {
     let name = finding.elle_name().filter(|_| !finding.real_time().is_empty())?;
-    let sentence = say!(
+    let sentence = translate!(
         language,
         "Dependencies and real time together put the transactions in a cycle.",
         "依赖关系与真实时间的先后合在一起，使这些事务构成环。"
     );
-    Some((say!(language, "a cycle with real time ({name})", "含真实时间的环（{name}）"), sentence))
+    Some((translate!(language, "a cycle with real time ({name})", "含真实时间的环（{name}）"), sentence))
 }
 
 /// An anomaly's name, and a sentence.

@@ -1,10 +1,10 @@
 //! Sentences for an operation that fits in no order, and for what rules out each alternative.
 
 use crate::Scale;
-use crate::text::{count, say};
 use crate::words::Labels;
 use switchyard_history::verdict::{Alternative, Mismatch, Obstacle};
 use switchyard_history::{Action, Consistency, Model, Value, Verdict};
+use switchyard_text::{count, translate};
 
 /// The source that a reader would suspect: the nearest that happened in time, else a failed one, else a late one.
 pub(crate) fn likeliest(misfit: &Mismatch) -> Option<&Alternative> {
@@ -19,19 +19,27 @@ pub(crate) fn likeliest(misfit: &Mismatch) -> Option<&Alternative> {
 pub(super) fn headline(words: &Labels, misfit: &Mismatch) -> String {
     let (language, index) = (words.language, misfit.operation);
     let (client, value, name) = (words.client(index), words.object(index), words.name(index));
-    let nowhere = say!(language, "{name} fits nowhere", "{name}无处可排");
+    let nowhere = translate!(language, "{name} fits nowhere", "{name}无处可排");
     if words.operation(index).action != Action::Read || misfit.needs.is_none() {
         return nowhere;
     }
     match likeliest(misfit).map(|alternative| alternative.obstacle) {
         None => {
-            say!(language, "{client} reads {value}, which no operation writes", "{client} 读到了从未写入的 {value}")
+            translate!(
+                language,
+                "{client} reads {value}, which no operation writes",
+                "{client} 读到了从未写入的 {value}"
+            )
         }
         Some(Obstacle::TooLate) => {
-            say!(language, "{client} reads {value} before it is written", "{client} 在 {value} 写入之前就读到了它")
+            translate!(
+                language,
+                "{client} reads {value} before it is written",
+                "{client} 在 {value} 写入之前就读到了它"
+            )
         }
         Some(Obstacle::Failed) => {
-            say!(
+            translate!(
                 language,
                 "{client} reads {value} from a write that failed",
                 "{client} 读到的 {value} 来自一次失败的写"
@@ -49,30 +57,30 @@ fn after(words: &Labels, read: usize, other: usize) -> String {
     let same = words.operation(read).client == words.operation(other).client;
     match (&words.operation(other).action, same) {
         (Action::Read, true) => {
-            say!(
+            translate!(
                 language,
                 "{client} reads {value} after it has read {newer}",
                 "{client} 读到 {newer} 之后又读到 {value}"
             )
         }
-        (Action::Read, false) => say!(
+        (Action::Read, false) => translate!(
             language,
             "{client} reads {value} after {who} has read {newer}",
             "{who} 已读到 {newer}，{client} 随后却读到 {value}"
         ),
         (Action::Write(_), true) => {
-            say!(
+            translate!(
                 language,
                 "{client} reads {value} after it has written {newer}",
                 "{client} 写入 {newer} 之后却读到 {value}"
             )
         }
-        (Action::Write(_), false) => say!(
+        (Action::Write(_), false) => translate!(
             language,
             "{client} reads {value} after {who} has written {newer}",
             "{who} 已写入 {newer}，{client} 随后却读到 {value}"
         ),
-        _ => say!(language, "{client} reads {value} after {name}", "{name}之后，{client} 却读到 {value}"),
+        _ => translate!(language, "{client} reads {value} after {name}", "{name}之后，{client} 却读到 {value}"),
     }
 }
 
@@ -80,23 +88,23 @@ pub(super) fn summary(words: &Labels, consistency: Consistency, verdict: &Verdic
     let (language, length) = (words.language, verdict.order.len());
     match (length, consistency) {
         _ if verdict.caveat.is_some() => {
-            say!(language, "No order explains this answer.", "没有任何顺序能解释这个应答。")
+            translate!(language, "No order explains this answer.", "没有任何顺序能解释这个应答。")
         }
-        (0, _) => say!(language, "No order explains even the first answer.", "连第一个应答都没有顺序能够解释。"),
+        (0, _) => translate!(language, "No order explains even the first answer.", "连第一个应答都没有顺序能够解释。"),
         (_, Consistency::Sequential) => {
             let fit = count(length, "operation");
-            say!(
+            translate!(
                 language,
                 "The longest order that keeps each client's program order has {fit}. This one cannot follow.",
                 "保持各客户端自身顺序的最长序列有 {length} 个操作，这个操作无法接在其后。"
             )
         }
-        (1, _) => say!(
+        (1, _) => translate!(
             language,
             "The first operation is valid. The next fits nowhere.",
             "第一个操作可以排入，下一个无处可排。"
         ),
-        _ => say!(
+        _ => translate!(
             language,
             "The first {length} operations have a valid order. The next fits nowhere.",
             "前 {length} 个操作可以排成合法的顺序，下一个无处可排。"
@@ -108,13 +116,13 @@ pub(super) fn reasons(words: &Labels, consistency: Consistency, misfit: &Mismatc
     let (language, key) = (words.language, &words.operation(misfit.operation).key);
     let Some(needs) = &misfit.needs else {
         let states: Vec<_> = misfit.states.iter().take(4).map(|state| words.state(key, state)).collect();
-        let (states, name) = (states.join(&say!(language, ", or ", "，或 ")), words.name(misfit.operation));
-        let answer = say!(
+        let (states, name) = (states.join(&translate!(language, ", or ", "，或 ")), words.name(misfit.operation));
+        let answer = translate!(
             language,
             "Orders that come this far end with {states}. None of them explains {name}.",
             "能排到这里的顺序结束于 {states}，都无法解释 {name}。"
         );
-        let question = say!(language, "What is the state by then?", "此时的状态是什么？");
+        let question = translate!(language, "What is the state by then?", "此时的状态是什么？");
         return Vec::from_iter((!misfit.states.is_empty()).then_some((question, answer)));
     };
     let value = words.state(&Value::Nil, needs);
@@ -123,24 +131,25 @@ pub(super) fn reasons(words: &Labels, consistency: Consistency, misfit: &Mismatc
         let called = |source| words.clock.moment(words.operation(source).called);
         let question = match alternative.source.map(|source| (words.name(source), called(source))) {
             Some((source, at)) if misfit.alternatives.len() > 1 => {
-                say!(language, "{value} from {source} at {at}?", "{value} 来自 {source}（{at}）？")
+                translate!(language, "{value} from {source} at {at}?", "{value} 来自 {source}（{at}）？")
             }
-            Some((source, _)) => say!(language, "{value} from {source}?", "{value} 来自 {source}？"),
-            None => say!(language, "{value} from the initial state?", "{value} 是初始值？"),
+            Some((source, _)) => translate!(language, "{value} from {source}?", "{value} 来自 {source}？"),
+            None => translate!(language, "{value} from the initial state?", "{value} 是初始值？"),
         };
         (question, objection(words, consistency, misfit.operation, alternative))
     };
     let mut reasons: Vec<_> = misfit.alternatives.iter().map(reason).collect();
     if reasons.is_empty() {
-        let answer = say!(language, "No operation produces it.", "没有任何操作产生这个值。");
-        reasons.push((say!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
+        let answer = translate!(language, "No operation produces it.", "没有任何操作产生这个值。");
+        reasons.push((translate!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
     } else if misfit.alternatives.iter().all(|it| it.source.is_none()) {
         let answer =
-            say!(language, "No: no operation writes that value again.", "不可能：没有任何操作再次产生这个值。");
-        reasons.push((say!(language, "{value} from a write?", "{value} 来自某次写？"), answer));
+            translate!(language, "No: no operation writes that value again.", "不可能：没有任何操作再次产生这个值。");
+        reasons.push((translate!(language, "{value} from a write?", "{value} 来自某次写？"), answer));
     } else if names_every_source(words, misfit, needs) {
-        let answer = say!(language, "No: no other operation writes {value}.", "不可能：没有别的操作写入 {value}。");
-        reasons.push((say!(language, "{value} from another write?", "{value} 来自别的写？"), answer));
+        let answer =
+            translate!(language, "No: no other operation writes {value}.", "不可能：没有别的操作写入 {value}。");
+        reasons.push((translate!(language, "{value} from another write?", "{value} 来自别的写？"), answer));
     }
     reasons
 }
@@ -148,11 +157,15 @@ pub(super) fn reasons(words: &Labels, consistency: Consistency, misfit: &Mismatc
 fn objection(words: &Labels, consistency: Consistency, misfit: usize, alternative: &Alternative) -> String {
     let language = words.language;
     match alternative.obstacle {
-        Obstacle::Failed => say!(language, "No: that one failed.", "不可能：那个操作失败了。"),
+        Obstacle::Failed => translate!(language, "No: that one failed.", "不可能：那个操作失败了。"),
         Obstacle::TooLate => {
-            say!(language, "No: that one was called only after the answer.", "不可能：那个操作在应答之后才被调用。")
+            translate!(
+                language,
+                "No: that one was called only after the answer.",
+                "不可能：那个操作在应答之后才被调用。"
+            )
         }
-        Obstacle::OtherAnswers => say!(
+        Obstacle::OtherAnswers => translate!(
             language,
             "No: each such order leaves another answer unexplained.",
             "不可能：这样的顺序总有别的应答无法解释。"
@@ -162,12 +175,12 @@ fn objection(words: &Labels, consistency: Consistency, misfit: usize, alternativ
             let gap = words.operation(other).answered.map(|at| words.operation(misfit).called.saturating_sub(at));
             let is_timed = consistency == Consistency::Linearizable && words.clock.scale != Scale::Plain;
             match gap.filter(|gap| is_timed && *gap > 0).map(|gap| words.clock.duration(gap)) {
-                Some(gap) => say!(
+                Some(gap) => translate!(
                     language,
                     "No: {name} comes later, and was answered {gap} before {client} asked.",
                     "不可能：{name}在其之后，且比 {client} 的这次调用早 {gap} 得到应答。"
                 ),
-                None => say!(
+                None => translate!(
                     language,
                     "No: {name} comes later, and was answered before {client} asked.",
                     "不可能：{name}在其之后，且在 {client} 这次调用之前已得到应答。"

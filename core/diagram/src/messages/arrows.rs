@@ -6,7 +6,7 @@ use crate::Message;
 use crate::canvas::Canvas;
 use crate::clock::Clock;
 use crate::svg::{Colour, Font, Style};
-use crate::text::{say, shortened};
+use switchyard_text::{shortened, translate};
 
 const FONT: Font = Font::plain(10.5);
 
@@ -107,12 +107,16 @@ impl Arrow {
 pub(super) fn sentence(message: &Message, [from, to]: [String; 2], clock: Clock) -> String {
     let (language, sent) = (clock.language, clock.moment(message.sent));
     let what = match shortened(&message.label, 200) {
-        label if label.is_empty() => say!(language, "a message", "一条消息"),
-        label => say!(language, "{label}", " {label}"),
+        label if label.is_empty() => translate!(language, "a message", "一条消息"),
+        label => translate!(language, "{label}", " {label}"),
     };
     let fate = match message.arrived.map(|at| clock.moment(at)) {
-        Some(arrived) => say!(language, "it arrives at {arrived}", "于 {arrived} 送达"),
-        None => say!(language, "it is not delivered", "未送达"),
+        Some(arrived) => translate!(language, "it arrives at {arrived}", "于 {arrived} 送达"),
+        None => translate!(language, "it is not delivered", "未送达"),
     };
-    say!(language, "At {sent}, {from} sends {what} to {to}; {fate}.", "{sent}：{from} 向 {to} 发送{what}，{fate}。")
+    translate!(
+        language,
+        "At {sent}, {from} sends {what} to {to}; {fate}.",
+        "{sent}：{from} 向 {to} 发送{what}，{fate}。"
+    )
 }

@@ -3,8 +3,8 @@
 use super::scene::Columns;
 use crate::canvas::Canvas;
 use crate::svg::{Area, Colour, Font, Style};
-use crate::text::{say, shortened};
 use crate::{Language, Severity};
+use switchyard_text::{shortened, translate};
 
 const NOTE_LINE: f64 = 13.5;
 
@@ -86,8 +86,8 @@ pub(super) fn outline(look: Style, tone: Severity) -> Style {
 pub(super) fn meaning(tone: Severity, language: Language) -> String {
     match tone {
         Severity::Plain => String::new(),
-        Severity::Good => say!(language, "Filled: a success.", "实心：成功。"),
-        Severity::Fault => say!(language, "Dashed edge: a fault.", "虚线框：故障。"),
-        Severity::Bad => say!(language, "Thick red edge: a violation.", "红色粗框：违反性质。"),
+        Severity::Good => translate!(language, "Filled: a success.", "实心：成功。"),
+        Severity::Fault => translate!(language, "Dashed edge: a fault.", "虚线框：故障。"),
+        Severity::Bad => translate!(language, "Thick red edge: a violation.", "红色粗框：违反性质。"),
     }
 }

@@ -4,8 +4,8 @@ use super::Case;
 use super::scene::{Bar, Scene, end};
 use crate::canvas::Canvas;
 use crate::svg::{Area, Colour, Font, Style};
-use crate::text::say;
 use switchyard_history::{Access, Action, Operation, Outcome, Value};
+use switchyard_text::translate;
 
 pub(super) const FONT: Font = Font::bold(12.0);
 pub(super) const LINE_HEIGHT: f64 = 15.0;
@@ -54,7 +54,7 @@ pub(super) fn changes(operation: &Operation) -> bool {
 pub(super) fn label(case: &Case, operation: usize) -> String {
     let label = case.words.label(operation);
     match case.index.tokens.get(&operation) {
-        Some((token, _)) => say!(case.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
+        Some((token, _)) => translate!(case.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
         None => label,
     }
 }
@@ -124,30 +124,31 @@ pub(super) fn sentence(case: &Case, bar: &Bar) -> String {
     let (from, to) = (words.clock.moment(operation.called), words.clock.moment(end(operation)));
     let what = match operation.outcome {
         Outcome::Ok(_) => {
-            say!(language, "{client}: {label}, from {from} to {to}.", "{client}：{label}，{from} 至 {to}。")
+            translate!(language, "{client}: {label}, from {from} to {to}.", "{client}：{label}，{from} 至 {to}。")
         }
         Outcome::Failed => {
-            say!(
+            translate!(
                 language,
                 "{client}: {label}, from {from}, failed at {to}.",
                 "{client}：{label}，{from} 调用，{to} 失败。"
             )
         }
         Outcome::Unknown => {
-            say!(
+            translate!(
                 language,
                 "{client}: {label}, from {from}, never answered.",
                 "{client}：{label}，{from} 调用，没有应答。"
             )
         }
     };
-    let place = bar.place.map(|(number, _)| say!(language, "Number {number} in the order.", "排在第 {number} 位。"));
+    let place =
+        bar.place.map(|(number, _)| translate!(language, "Number {number} in the order.", "排在第 {number} 位。"));
     let role = match &case.verdict.misfit {
-        Some(misfit) if misfit.operation == bar.operation => say!(language, "It fits nowhere.", "它无处可排。"),
+        Some(misfit) if misfit.operation == bar.operation => translate!(language, "It fits nowhere.", "它无处可排。"),
         _ if case.index.culprits.contains(&bar.operation) => {
-            say!(language, "It violates the model.", "它违反了一致性模型。")
+            translate!(language, "It violates the model.", "它违反了一致性模型。")
         }
-        _ if case.index.names(bar.operation) => say!(language, "The explanation names it.", "解释中提到了它。"),
+        _ if case.index.names(bar.operation) => translate!(language, "The explanation names it.", "解释中提到了它。"),
         _ => String::new(),
     };
     language.paragraph([what, place.unwrap_or_default(), role])

@@ -4,8 +4,8 @@ use super::Case;
 use super::scene::Scene;
 use crate::canvas::Canvas;
 use crate::svg::{Colour, Font, Style};
-use crate::text::{say, shortened};
 use crate::{Recording, Severity, Span, Stop};
+use switchyard_text::{shortened, translate};
 
 const FAULTS_MAX: usize = 20;
 const FONT: Font = Font::bold(11.5);
@@ -33,7 +33,7 @@ impl Fault<'_> {
         let (client, text) = (words.row(scene.rows[self.row]), shortened(span.text.of(words.language), 300));
         let (from, to) = (words.clock.moment(span.from), words.clock.moment(span.to));
         let sentence =
-            say!(words.language, "{client}: {text}, from {from} to {to}.", "{client}：{text}，{from} 至 {to}。");
+            translate!(words.language, "{client}: {text}, from {from} to {to}.", "{client}：{text}，{from} 至 {to}。");
         Stop { id, row: self.row, at: span.from, sentence }
     }
 

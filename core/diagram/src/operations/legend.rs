@@ -4,27 +4,27 @@ use super::Case;
 use super::bars::{self, Kind};
 use super::plan::Plan;
 use super::scene::Scene;
-use crate::text::say;
 use crate::window;
 use crate::words::key_name;
 use std::collections::BTreeSet;
+use switchyard_text::translate;
 
 pub(super) fn shapes(case: &Case, scene: &Scene, plan: &Plan) -> Vec<String> {
     let language = case.words.language;
     let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(case, scene, bar)).collect();
     let explain = |kind| match kind {
-        Kind::Changes => say!(language, "Filled: changes the state.", "实心：改变状态。"),
-        Kind::Looks => say!(language, "Outlined: changes nothing.", "空心：不改变状态。"),
+        Kind::Changes => translate!(language, "Filled: changes the state.", "实心：改变状态。"),
+        Kind::Looks => translate!(language, "Outlined: changes nothing.", "空心：不改变状态。"),
         Kind::Open if scene.line.is_some() => {
-            say!(language, "Dashed: no answer yet at the line.", "虚线框：到红线时尚无应答。")
+            translate!(language, "Dashed: no answer yet at the line.", "虚线框：到红线时尚无应答。")
         }
-        Kind::Open => say!(language, "Dashed: never answered.", "虚线框：没有应答。"),
-        Kind::Failed => say!(language, "Struck out: failed.", "斜线：失败。"),
-        Kind::Culprit => say!(language, "Thick red edge: violates the model.", "红色粗框：违反一致性模型。"),
+        Kind::Open => translate!(language, "Dashed: never answered.", "虚线框：没有应答。"),
+        Kind::Failed => translate!(language, "Struck out: failed.", "斜线：失败。"),
+        Kind::Culprit => translate!(language, "Thick red edge: violates the model.", "红色粗框：违反一致性模型。"),
     };
     let points = match plan.has_numbers {
-        true => say!(language, "Number: place in the order.", "数字：在顺序中的位置。"),
-        false => say!(language, "Dot: takes effect.", "圆点：生效的时刻。"),
+        true => translate!(language, "Number: place in the order.", "数字：在顺序中的位置。"),
+        false => translate!(language, "Dot: takes effect.", "圆点：生效的时刻。"),
     };
     kinds.into_iter().map(explain).chain((!plan.points.is_empty()).then_some(points)).collect()
 }
@@ -34,10 +34,11 @@ pub(super) fn omissions(case: &Case, scene: &Scene) -> Vec<String> {
     let key = scene.key.filter(|_| keys > 1).map(key_name);
     let sentences = [
         (!scene.axis.is_to_scale())
-            .then(|| say!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")),
-        key.map(|key| say!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")),
+            .then(|| translate!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")),
+        key.map(|key| translate!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")),
         Some(window::describe(case.words.clock, scene.window, scene.whole)),
-        (left_out > 0).then(|| say!(language, "Operations left out: {left_out}.", "另有 {left_out} 个操作未画出。")),
+        (left_out > 0)
+            .then(|| translate!(language, "Operations left out: {left_out}.", "另有 {left_out} 个操作未画出。")),
     ];
     sentences.into_iter().flatten().collect()
 }

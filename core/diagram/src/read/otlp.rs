@@ -4,13 +4,13 @@
 //! message; if that parent is a client's span and outlasts it, its end is the reply. Attributes and links are left out.
 
 use super::{START, error, json_error, tidy};
-use crate::text::count;
 use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
 use serde::Deserialize;
 use serde_json::Value;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::Error;
+use switchyard_text::count;
 
 #[derive(Deserialize)]
 struct Export {

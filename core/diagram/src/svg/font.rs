@@ -2,7 +2,7 @@
 //!
 //! The widths are those of a broad sans-serif face, so that a text that is reckoned to fit does in the usual ones.
 
-use crate::text::is_wide;
+use switchyard_text::is_wide;
 
 /// Size and weight of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -6,6 +6,7 @@ use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_policies::script::Role;
+use switchyard_scenario::is_default;
 use switchyard_scenario::{Scenario, from_text};
 use switchyard_trace::predicate::Predicate;
 
@@ -107,10 +108,6 @@ impl Test {
     pub fn said(&self, tag: &str) -> &str {
         self.say.say_or(tag, &self.metric)
     }
-}
-
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
 }
 
 /// A text: one for all readers, or `{en: …, zh: …}`.

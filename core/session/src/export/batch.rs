@@ -1,7 +1,8 @@
 //! Batch jobs and their queues in a summary.
 
-use super::summary::{count, seconds};
+use super::summary::seconds;
 use std::fmt::{Result, Write as _};
+use switchyard_text::count;
 use switchyard_world::view::{BatchQueueView, BatchStatus, BatchView, View};
 
 /// The most jobs that get a line of their own.
@@ -21,7 +22,7 @@ pub(super) fn batch(out: &mut String, view: &View) -> Result {
         };
         write!(out, "{:<20.19}{:>16}{:>12}{end:>12}", job.name, format!("{done} of {tasks}"), seconds(job.wait))?;
         if job.held > 0 {
-            write!(out, "  capacity reserved for {}", count(job.held.into(), "task"))?;
+            write!(out, "  capacity reserved for {}", count(job.held, "task"))?;
         }
         writeln!(out)?;
     }

@@ -1,9 +1,10 @@
 //! The control plane in a summary: its metrics, an injected mistake, a safety violation, and the probe's measurements.
 
-use super::summary::{count, seconds};
+use super::summary::seconds;
 use std::fmt::{Result, Write as _};
-use switchyard_consensus::{ControlPolicy, Invariant, Numbering, Term, profile};
+use switchyard_consensus::{ControlPolicy, Invariant, Term, term_noun};
 use switchyard_scenario::{Input, Scenario};
+use switchyard_text::count;
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{ControlTally, ProbeFigures, View};
 
@@ -64,11 +65,7 @@ pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View, progre
 
 /// `term 3`, or the ballot, epoch or view of another protocol.
 fn describe_term(control: &ControlPolicy, term: Term) -> String {
-    let noun = match control.numbering() {
-        Numbering::Ballots => "ballot",
-        _ => profile(control.key()).map_or("term", |profile| profile.rosetta[0]),
-    };
-    format!("{noun} {}", control.numbering().label(term))
+    format!("{} {}", term_noun(control), control.numbering().label(term))
 }
 
 /// The name of a safety property in English, as in `safety violated: leader completeness`.

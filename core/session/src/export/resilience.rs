@@ -1,8 +1,9 @@
 //! Clients, failure detection, self-healing, alerts and availability in a summary.
 
-use super::summary::{count, seconds};
+use super::summary::seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_base::failure::Failure;
+use switchyard_text::count;
 use switchyard_world::view::{AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View};
 
 pub(super) fn resilience(out: &mut String, view: &View) -> Result {

@@ -9,6 +9,7 @@ use switchyard_policies::place::Place;
 use switchyard_policies::predict::Predict;
 use switchyard_policies::queue::Queue;
 use switchyard_scenario::{Binding, Scenario};
+use switchyard_text::count;
 use switchyard_world::expect::Claim;
 use switchyard_world::progress::Progress;
 use switchyard_world::view::{PolicyView, Series, Summary, Tally, View, WorkerView};
@@ -177,11 +178,6 @@ fn summary(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result 
         writeln!(out, "{name:<20}{done:>8}  {what:<11}{mean:>10} {p50:>9} {p90:>9} {p99:>9} {max:>9}")?;
     }
     Ok(())
-}
-
-/// A number with its noun, which has a regular plural.
-pub(super) fn count(number: u64, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 /// Seconds with about four digits.

@@ -9,6 +9,7 @@ use crate::picture::Picture;
 use crate::window::Move;
 use std::rc::Rc;
 use switchyard_diagram::{Caption, Drawing, View};
+use switchyard_text::translate;
 use yew::{Context, Html, classes, html};
 
 /// A picture with no more stops than this needs no closer look.
@@ -20,8 +21,8 @@ impl Lab {
         let language = self.language;
         let Some(seen) = &self.seen else {
             let words = match self.error {
-                Some(_) => say!(language, "There is nothing to show.", "没有可显示的内容。"),
-                None => say!(language, "Loading the laboratory …", "正在加载实验室……"),
+                Some(_) => translate!(language, "There is nothing to show.", "没有可显示的内容。"),
+                None => translate!(language, "Loading the laboratory …", "正在加载实验室……"),
             };
             return html! { <h2 id="headline" class="loading" tabindex="-1">{ words }</h2> };
         };
@@ -41,8 +42,8 @@ impl Lab {
                 </div>
                 if !self.embedded && story.holds != Some(false) && !about.conditions.is_empty() && seen.look.origin != Origin::Search {
                     <p class="soft nudge">
-                        { say!(language, "This is one run of many. ", "这只是许多次运行中的一次。") }
-                        <button class="link" onclick={|_| browser::press("#hunt.main")}>{ say!(language, "Hunt through the others", "搜寻其他运行") }</button>
+                        { translate!(language, "This is one run of many. ", "这只是许多次运行中的一次。") }
+                        <button class="link" onclick={|_| browser::press("#hunt.main")}>{ translate!(language, "Hunt through the others", "搜寻其他运行") }</button>
                     </p>
                 }
                 if !self.embedded { { self.choices(cx, seen) } }
@@ -61,16 +62,16 @@ impl Lab {
         let is_finding = seen.look.origin == Origin::Search;
         let (headline, words) = match (&about.playground, is_finding) {
             (Some(_), true) => (
-                say!(language, "The hunt has found a run.", "已找到一次运行。"),
-                say!(
+                translate!(language, "The hunt has found a run.", "已找到一次运行。"),
+                translate!(
                     language,
                     "It is a run of the scheduler, which the playground shows.",
                     "这是调度器的运行，可以在演练场中观看。"
                 ),
             ),
             _ => (
-                say!(language, "Can it go wrong?", "它会出错吗？"),
-                say!(language, "Let the search look for a run in which it does.", "让搜索去找一次出错的运行。"),
+                translate!(language, "Can it go wrong?", "它会出错吗？"),
+                translate!(language, "Let the search look for a run in which it does.", "让搜索去找一次出错的运行。"),
             ),
         };
         let (offered, hunted) = (!is_finding && !self.embedded, !about.conditions.is_empty());
@@ -81,13 +82,13 @@ impl Lab {
                 <p class="soft">{ words }</p>
                 <p class="row">
                     if offered && hunted {
-                        <button class="main" onclick={|_| browser::press("#hunt.main")}>{ say!(language, "Hunt for a run", "搜寻一次运行") }</button>
+                        <button class="main" onclick={|_| browser::press("#hunt.main")}>{ translate!(language, "Hunt for a run", "搜寻一次运行") }</button>
                     }
                     if offered && about.explorable {
-                        <button class={(!hunted).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ say!(language, "Explore all interleavings", "遍历所有交错") }</button>
+                        <button class={(!hunted).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ translate!(language, "Explore all interleavings", "遍历所有交错") }</button>
                     }
                     if let Some(link) = &about.playground {
-                        <a class={classes!("button", is_finding.then_some("main"))} href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在演练场中打开") }</a>
+                        <a class={classes!("button", is_finding.then_some("main"))} href={format!("../play/#{link}")}>{ translate!(language, "Open in the playground", "在演练场中打开") }</a>
                     }
                 </p>
             </div>
@@ -113,7 +114,7 @@ impl Lab {
             <div class="choices">
                 <div class="row">
                     if shown.views.len() > 1 {
-                        <div class="views" role="group" aria-label={say!(language, "View", "视图")}>
+                        <div class="views" role="group" aria-label={translate!(language, "View", "视图")}>
                             { for shown.views.iter().map(|view| self.view_button(cx, *view, shown.view)) }
                         </div>
                     }
@@ -132,7 +133,7 @@ impl Lab {
         let choose = cx.link().callback(move |key| Message::Choose(Query { consistency: Some(key), ..query.clone() }));
         html! {
             <span class="field">
-                <label for="consistency">{ say!(language, "Consistency model", "一致性模型") }</label>
+                <label for="consistency">{ translate!(language, "Consistency model", "一致性模型") }</label>
                 <Select id="consistency" value={chosen.to_owned()} {choose}>
                     { for self.catalogue.models.iter().map(|it| html! { <option value={it.key.clone()}>{ it.name.of(language) }</option> }) }
                 </Select>
@@ -148,9 +149,9 @@ impl Lab {
         });
         html! {
             <span class="field">
-                <label for="key">{ say!(language, "Key", "键") }</label>
+                <label for="key">{ translate!(language, "Key", "键") }</label>
                 <Select id="key" {value} {choose}>
-                    <option value="">{ say!(language, "automatic", "自动") }</option>
+                    <option value="">{ translate!(language, "automatic", "自动") }</option>
                     { for keys.iter().map(|key| html! { <option value={key.clone()}>{ key }</option> }) }
                 </Select>
             </span>
@@ -161,8 +162,8 @@ impl Lab {
         let query = Query { view: Some(view), ..self.requested.query.clone() };
         let onclick = cx.link().callback(move |_| Message::Choose(query.clone()));
         let name = match view {
-            View::Operations => say!(self.language, "Operations", "操作"),
-            View::Messages => say!(self.language, "Messages", "消息"),
+            View::Operations => translate!(self.language, "Operations", "操作"),
+            View::Messages => translate!(self.language, "Messages", "消息"),
         };
         html! { <button data-testid={view_key(view)} aria-pressed={(shown == Some(view)).to_string()} {onclick}>{ name }</button> }
     }
@@ -178,12 +179,12 @@ impl Lab {
         };
         let after = |change: Move| change.of(drawing.window, drawing.whole).map(Some);
         Some(html! {
-            <div class="moves" role="group" aria-label={say!(language, "Time", "时间")}>
-                { button("earlier", say!(language, "Earlier", "更早"), "M7 4 3 8l4 4M3 8h10", after(Move::Earlier)) }
-                { button("later", say!(language, "Later", "更晚"), "M9 4l4 4-4 4M13 8H3", after(Move::Later)) }
-                { button("wider", say!(language, "Zoom out", "缩小"), "M3 8h10", after(Move::Wider)) }
-                { button("closer", say!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::Closer)) }
-                { button("reset", say!(language, "Reset zoom", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.requested.window.map(|_| None)) }
+            <div class="moves" role="group" aria-label={translate!(language, "Time", "时间")}>
+                { button("earlier", translate!(language, "Earlier", "更早"), "M7 4 3 8l4 4M3 8h10", after(Move::Earlier)) }
+                { button("later", translate!(language, "Later", "更晚"), "M9 4l4 4-4 4M13 8H3", after(Move::Later)) }
+                { button("wider", translate!(language, "Zoom out", "缩小"), "M3 8h10", after(Move::Wider)) }
+                { button("closer", translate!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::Closer)) }
+                { button("reset", translate!(language, "Reset zoom", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.requested.window.map(|_| None)) }
             </div>
         })
     }

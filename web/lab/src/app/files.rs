@@ -7,6 +7,7 @@ use crate::protocol::{DrawOptions, Request};
 use js_sys::{Array, Uint8Array};
 use switchyard_diagram::{Language, Theme};
 use switchyard_places::Place;
+use switchyard_text::translate;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, Event, File};
@@ -71,7 +72,7 @@ async fn hand_over(file: &File) -> Option<JsValue> {
 async fn read(file: File, language: Language) -> Message {
     let name = file.name();
     if file.size() > f64::from(FILE_MB_MAX) * 1e6 {
-        return Message::Unreadable(say!(
+        return Message::Unreadable(translate!(
             language,
             "{name}: the file has more than {FILE_MB_MAX} MB. The command line reads longer histories.",
             "{name}：文件超过 {FILE_MB_MAX} MB。更长的历史请用命令行检查。"
@@ -79,7 +80,7 @@ async fn read(file: File, language: Language) -> Message {
     }
     match JsFuture::from(file.text()).await {
         Ok(_) if file.size() == 0.0 => {
-            Message::Unreadable(say!(language, "{name}: the file is empty.", "{name}：文件是空的。"))
+            Message::Unreadable(translate!(language, "{name}: the file is empty.", "{name}：文件是空的。"))
         }
         Ok(text) => Message::Open(text.unchecked_into(), Origin::File(name)),
         Err(error) => Message::Unreadable(format!("{name}: {}", browser::error_message(&error))),

@@ -11,6 +11,7 @@ use crate::hunt::Hunt;
 use crate::share::Share;
 use switchyard_diagram::Text;
 use switchyard_places::{Place, header};
+use switchyard_text::translate;
 use web_sys::HtmlInputElement;
 use yew::{Context, Event, Html, MouseEvent, TargetCast, html};
 
@@ -56,7 +57,7 @@ impl Lab {
                     { self.figure(cx) }
                     if let Some(address) = self.address() {
                         <p class="open"><a href={address} target="_blank" rel="noopener" data-testid="open-lab">
-                            { say!(self.language, "Open in Switchyard", "在 Switchyard 中打开") }
+                            { translate!(self.language, "Open in Switchyard", "在 Switchyard 中打开") }
                         </a></p>
                     }
                 </div>
@@ -71,16 +72,16 @@ impl Lab {
             event.prevent_default();
             browser::focus_first("#headline");
         };
-        let theme = say!(language, "Light or dark", "浅色或深色");
+        let theme = translate!(language, "Light or dark", "浅色或深色");
         html! {
             <header class="top">
-                <a class="skip" href="#headline" onclick={skip}>{ say!(language, "Skip to the picture", "跳到图") }</a>
+                <a class="skip" href="#headline" onclick={skip}>{ translate!(language, "Skip to the picture", "跳到图") }</a>
                 <h1 class="unseen">{ Place::Laboratory.name(language) }</h1>
                 { header::places("../", language, Some(Place::Laboratory)).view() }
                 { header::search(language).view() }
                 <div class="tools">
                     <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::SwitchLanguage)}>
-                        { say!(language, "中文", "English") }
+                        { translate!(language, "中文", "English") }
                     </button>
                     <button data-testid="theme" title={theme.clone()} aria-label={theme} onclick={|_| browser::switch_theme()}>
                         <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z" /></svg>
@@ -118,24 +119,24 @@ impl Lab {
         html! {
             <div class="subject">
                 <div class="row">
-                    <label class="unseen" for="scenario">{ say!(language, "Scenario", "场景") }</label>
+                    <label class="unseen" for="scenario">{ translate!(language, "Scenario", "场景") }</label>
                     <Select id="scenario" value={value.clone()} {choose}>
                         <option value="" disabled=true hidden={!value.is_empty()}>{ self.title() }</option>
                         { for self.catalogue.groups.iter().map(group) }
                     </Select>
                     <label class="button">
-                        { icon("M2 12.5v-9h4l1.5 2H14v7z") }{ say!(language, "Open a file", "打开文件") }
+                        { icon("M2 12.5v-9h4l1.5 2H14v7z") }{ translate!(language, "Open a file", "打开文件") }
                         <input class="unseen" type="file" data-testid="open" {onchange} />
                     </label>
                     <button data-testid="edit" aria-expanded={self.editing.to_string()} onclick={cx.link().callback(|_| Message::SwitchEditor)}>
-                        { icon("M2.5 13.5l.8-3.2 7.7-7.8 2.5 2.5-7.8 7.7z") }{ say!(language, "Edit", "编辑") }
+                        { icon("M2.5 13.5l.8-3.2 7.7-7.8 2.5 2.5-7.8 7.7z") }{ translate!(language, "Edit", "编辑") }
                     </button>
                 </div>
                 <p class="soft" data-testid="about">
                     if let Some(source) = searched.map(|searched| searched.source.clone()) {
-                        { say!(language, "The search found this run. ", "这是搜索找到的运行。") }
+                        { translate!(language, "The search found this run. ", "这是搜索找到的运行。") }
                         <button class="link" data-testid="back" onclick={cx.link().callback(move |_| Message::Open(source.clone(), Origin::Address))}>
-                            { say!(language, "Back to the scenario", "返回原场景") }
+                            { translate!(language, "Back to the scenario", "返回原场景") }
                         </button>
                     } else if !summary.is_empty() {
                         { summary }
@@ -185,8 +186,8 @@ impl Lab {
     fn files(&self) -> Html {
         html! {
             <section aria-labelledby="files-title">
-                <h2 id="files-title">{ say!(self.language, "Your own files", "你自己的文件") }</h2>
-                <p class="soft">{ say!(
+                <h2 id="files-title">{ translate!(self.language, "Your own files", "你自己的文件") }</h2>
+                <p class="soft">{ translate!(
                     self.language,
                     "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV table, a ShiViz log, an OpenTelemetry or Jaeger trace, or a scenario. A cluster or a workload goes on to the playground. It is read in this browser and sent nowhere.",
                     "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 表格，ShiViz 日志，OpenTelemetry 或 Jaeger 追踪数据，或者场景文件。集群和工作负载文件会转到演练场打开。文件只在本浏览器中读取，不会发往别处。"

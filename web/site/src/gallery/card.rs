@@ -2,7 +2,6 @@
 
 use super::related::{Link, Related};
 use super::thumbnail;
-use crate::in_lang;
 use crate::learn::element::escaped;
 use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
@@ -49,7 +48,7 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
     for group in Group::ALL {
         let card = |builtin| Card { related: related.of_experiments(group), ..Card::of_experiment(builtin, lang) };
         let cards = builtins().filter(|builtin| builtin.group == group).map(card).collect();
-        let title = [Place::Laboratory.name(lang), in_lang(lang, ": ", "："), group.title().of(lang)].concat();
+        let title = [Place::Laboratory.name(lang), lang.pick(": ", "："), group.title().of(lang)].concat();
         topics.push(Topic { id: anchor(&group.title().en), title, cards });
     }
     topics.retain(|topic| !topic.cards.is_empty());
@@ -107,8 +106,8 @@ impl Card {
     /// As the search reads it.
     pub fn searched(&self, lang: Lang) -> Value {
         let kind = match self.place {
-            Place::Laboratory => in_lang(lang, "Experiment", "实验"),
-            _ => in_lang(lang, "Scenario", "场景"),
+            Place::Laboratory => lang.pick("Experiment", "实验"),
+            _ => lang.pick("Scenario", "场景"),
         };
         let (href, text) = (format!("../../{}", self.address()), format!("{} {}", self.sentence, self.summary));
         json!({ "href": href, "kind": kind, "page": self.title, "title": "", "text": text, "keywords": self.key })

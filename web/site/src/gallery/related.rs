@@ -1,7 +1,6 @@
 //! The lesson and the reference page of a scenario. A scenario that no lesson or policy is about has none.
 
 use crate::book::folder_of;
-use crate::in_lang;
 use crate::reference::lessons::{Lesson, Lessons};
 use crate::reference::policies;
 use crate::reference::policy::Policy;
@@ -48,7 +47,7 @@ impl Related {
         let lesson =
             running.min_by_key(|lesson| Reverse(lesson.runs(key))).or_else(|| self.lessons.with(policy?).next());
         let page = policy.map(|policy| {
-            self.link(Place::Reference, &policy.file(), in_lang(self.lang, "Reference: ", "参考："), &policy.name)
+            self.link(Place::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
         });
         Ok(lesson.map(|lesson| self.lesson(lesson)).into_iter().chain(page).collect())
     }
@@ -88,7 +87,7 @@ impl Related {
     }
 
     fn lesson(&self, lesson: &Lesson) -> Link {
-        self.link(Place::Lessons, &lesson.file, in_lang(self.lang, "Lesson: ", "课程："), &lesson.title)
+        self.link(Place::Lessons, &lesson.file, self.lang.pick("Lesson: ", "课程："), &lesson.title)
     }
 
     fn link(&self, place: Place, file: &str, kind: &str, title: &str) -> Link {

@@ -15,7 +15,6 @@ pub mod puzzle;
 use super::element::{Element, escaped};
 use super::figure::{VALUES_MAX, choice, framed, parts};
 use super::words::Word;
-use crate::in_lang;
 use anyhow::{Context as _, Result, ensure};
 use case::{Case, Source};
 use switchyard_picture::text::Lang;
@@ -38,9 +37,9 @@ pub fn html(element: &Element<'_>, place: &str, lang: Lang) -> Result<String> {
         "" => String::new(),
         _ => format!(
             " data-step=\"{}\" data-play=\"{}\" data-pause=\"{}\"",
-            in_lang(lang, "Step", "步骤"),
-            in_lang(lang, "Play", "播放"),
-            in_lang(lang, "Pause", "暂停")
+            lang.pick("Step", "步骤"),
+            lang.pick("Play", "播放"),
+            lang.pick("Pause", "暂停")
         ),
     };
     let mut stills = String::new();

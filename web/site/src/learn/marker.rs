@@ -191,7 +191,7 @@ pub fn sets_of(text: &str) -> Result<Vec<(String, String)>> {
 /// There is no such format.
 pub fn formatted(value: f64, format: &str, lang: Lang) -> Result<String> {
     let spaced = |text: String| text.replace(' ', "\u{a0}");
-    let per_cent = crate::in_lang(lang, "\u{a0}%", "%");
+    let per_cent = lang.pick("\u{a0}%", "%");
     Ok(match format {
         "s" if lang == Lang::Zh => {
             let units = [(" s", " 秒"), (" min", " 分"), (" ms", " 毫秒"), (" µs", " 微秒"), (" h", " 小时")];

@@ -7,6 +7,7 @@ use anyhow::{Context as _, Result, anyhow};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
+use switchyard::scenario::to_flow;
 use switchyard::scenario::{Scenario, from_text};
 use switchyard::{builtin, link};
 
@@ -42,7 +43,7 @@ pub fn examples(runs: &Runs) -> Result<BTreeMap<String, Example>> {
     for (scenario, fragment, text) in scenarios {
         let document: Value = from_text(&text).map_err(|error| anyhow!("{scenario}: {error}"))?;
         visit(ROOT, definition(ROOT), &document, &mut |key, schema, value| {
-            let written = flow(value);
+            let written = to_flow(value);
             let is_dull = schema["default"] == *value || ["{}", "[]", "null"].contains(&written.as_str());
             let rank = (is_dull, written.len().max(LINE), text.len());
             if best.get(key).is_none_or(|known| rank < known.rank) {
@@ -79,26 +80,6 @@ fn visit(key: &str, schema: &Value, value: &Value, found: &mut impl FnMut(&str, 
     }
 }
 
-/// A value as YAML on one line.
-pub fn flow(value: &Value) -> String {
-    match value {
-        Value::String(text) => scalar(text),
-        Value::Array(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
-        Value::Object(map) => {
-            let pairs: Vec<_> = map.iter().map(|(key, value)| format!("{}: {}", scalar(key), flow(value))).collect();
-            format!("{{{}}}", pairs.join(", "))
-        }
-        Value::Number(number) => number.to_string().trim_end_matches(".0").to_owned(),
-        _ => value.to_string(),
-    }
-}
-
-/// A text, in quotes unless it reads back without them.
-fn scalar(text: &str) -> String {
-    let is_plain = from_text::<Vec<Value>>(&format!("[{text}]")).is_ok_and(|read| read == [text]);
-    if is_plain { text.to_owned() } else { Value::from(text).to_string() }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -107,6 +88,6 @@ mod tests {
     #[test]
     fn only_texts_that_need_quotes_get_them() {
         let value = json!({"a": ["2s", "7", "x, y", "", 10.0, 0.5, true]});
-        assert_eq!(flow(&value), r#"{a: [2s, "7", "x, y", "", 10, 0.5, true]}"#);
+        assert_eq!(to_flow(&value), r#"{a: [2s, "7", "x, y", "", 10, 0.5, true]}"#);
     }
 }

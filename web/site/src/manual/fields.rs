@@ -1,6 +1,6 @@
 //! The reference of scenario fields: a page for each top-level field, a section for each type, an entry for each field.
 
-use super::examples::{Example, examples, flow};
+use super::examples::{Example, examples};
 use super::schema::{
     Field, Presence, ROOT, SCRIPT, SECTIONS, SHARED, Section, definition, description, family, takes_scripts, targets,
 };
@@ -8,12 +8,13 @@ use super::types::{describe_type, name, values};
 use crate::book::{folder_of, source};
 use crate::learn::element::escaped;
 use crate::learn::runs::Runs;
+use crate::reference;
 use crate::reference::policy::Policy;
-use crate::{in_lang, reference};
 use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::book::Chapter;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
+use switchyard::scenario::to_flow;
 use switchyard_picture::text::Lang;
 
 /// The Chinese descriptions, by key.
@@ -44,8 +45,8 @@ struct Writer {
 
 impl Writer {
     fn page(&self, page: &str) -> Result<Chapter> {
-        let label = if page == SHARED { in_lang(self.lang, "shared types", "通用类型") } else { page };
-        let mut text = format!("# {}{label}\n\n", in_lang(self.lang, "Scenario fields: ", "场景字段："));
+        let label = if page == SHARED { self.lang.pick("shared types", "通用类型") } else { page };
+        let mut text = format!("# {}{label}\n\n", self.lang.pick("Scenario fields: ", "场景字段："));
         if let Some(field) = SECTIONS[0].fields.iter().find(|field| field.key == format!("{ROOT}.{page}")) {
             text += &format!("<p>{}</p>\n\n", self.prose(&field.key, field.description)?);
         }
@@ -76,12 +77,12 @@ impl Writer {
 
     fn entry(&self, field: &Field, path: &str) -> Result<String> {
         let Field { key, schema, .. } = field;
-        let word = |english, chinese| in_lang(self.lang, english, chinese);
+        let word = |english, chinese| self.lang.pick(english, chinese);
         let presence = match (field.presence, schema.get("default")) {
             (Presence::Required, _) => word("required", "必填").to_owned(),
             (Presence::Alternative, _) => word("one of the alternatives", "多选一").to_owned(),
             (_, None | Some(Value::Null)) => word("optional", "可选").to_owned(),
-            (_, Some(default)) => format!("{} <code>{}</code>", word("default", "默认为"), escaped(&flow(default))),
+            (_, Some(default)) => format!("{} <code>{}</code>", word("default", "默认为"), escaped(&to_flow(default))),
         };
         let Example { value, scenario, fragment, .. } = self
             .examples
@@ -111,9 +112,7 @@ impl Writer {
 
     /// A family's policies, each with its parameters' defaults and a link to its page in the reference.
     fn policies(&self, family: &str) -> String {
-        let about = in_lang(
-            self.lang,
-            "A policy's key alone, or a map from the key to parameters. The examples show every parameter with its default; \
+        let about = self.lang.pick("A policy's key alone, or a map from the key to parameters. The examples show every parameter with its default; \
             the policy's page explains them.",
             "只写策略的键，或写成从键到参数的映射。示例列出了每个参数及其默认值，参数的含义见该策略的页面。",
         );
@@ -125,11 +124,11 @@ impl Writer {
                 policy.key,
                 escaped(&policy.name),
                 inline(policy.summary),
-                escaped(&flow(&policy.value)),
+                escaped(&to_flow(&policy.value)),
             )
         };
         let entries: String = self.policies.iter().filter(|policy| policy.family == family).map(entry).collect();
-        let script = in_lang(self.lang, "A policy of your own, written as a script.", "用脚本编写的自定义策略。");
+        let script = self.lang.pick("A policy of your own, written as a script.", "用脚本编写的自定义策略。");
         let script = format!(
             "\n\n<div class=\"field\"><p><a class=\"name\" href=\"#{SCRIPT}\">script</a></p><p>{script}</p></div>"
         );

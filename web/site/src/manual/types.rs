@@ -1,17 +1,16 @@
 //! The type of a field in words, with links to the sections of other types.
 
-use super::examples::flow;
 use super::schema::{alternatives, definition, description, family, reference, section};
-use crate::in_lang;
 use crate::learn::element::escaped;
 use serde_json::Value;
+use switchyard::scenario::to_flow;
 use switchyard_picture::text::Lang;
 
 /// As HTML: "list of NodeSpec", "integer, 0 to 100".
 pub fn describe_type(schema: &Value, lang: Lang) -> String {
     let mut forms = Vec::new();
     collect_forms(schema, lang, &mut forms);
-    forms.join(in_lang(lang, " or ", " 或 "))
+    forms.join(lang.pick(" or ", " 或 "))
 }
 
 fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
@@ -26,26 +25,27 @@ fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
 
 /// What the pages call a type.
 pub fn name(key: &str, lang: Lang) -> String {
-    family(key).map_or_else(|| key.to_owned(), |family| format!("{family} {}", in_lang(lang, "policy", "策略")))
+    family(key).map_or_else(|| key.to_owned(), |family| format!("{family} {}", lang.pick("policy", "策略")))
 }
 
 fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
     if let Some(value) = schema.get("const") {
-        return Some(format!("<code>{}</code>", escaped(&flow(value))));
+        return Some(format!("<code>{}</code>", escaped(&to_flow(value))));
     }
     // An optional field has the types `[T, "null"]`.
     let kind = schema["type"].as_str().or(schema["type"][0].as_str())?;
-    let around = |english, chinese, inner| in_lang(lang, english, chinese).replace('…', &describe_type(inner, lang));
+    let around =
+        |english: &str, chinese: &str, inner| lang.pick(english, chinese).replace('…', &describe_type(inner, lang));
     let word = match kind {
         "array" => return Some(around("list of …", "… 的列表", &schema["items"])),
         "object" if schema["additionalProperties"].is_object() => {
             return Some(around("map of names to …", "名称到 … 的映射", &schema["additionalProperties"]));
         }
-        "object" => in_lang(lang, "map", "映射"),
-        "string" => in_lang(lang, "string", "字符串"),
-        "integer" => in_lang(lang, "integer", "整数"),
-        "number" => in_lang(lang, "number", "数值"),
-        "boolean" => in_lang(lang, "boolean", "布尔值"),
+        "object" => lang.pick("map", "映射"),
+        "string" => lang.pick("string", "字符串"),
+        "integer" => lang.pick("integer", "整数"),
+        "number" => lang.pick("number", "数值"),
+        "boolean" => lang.pick("boolean", "布尔值"),
         _ => return None,
     };
     Some(word.to_owned())

@@ -1,7 +1,6 @@
 //! The figures that scenarios make claims about, in words, and their values as people read them.
 
 use crate::book::Word;
-use crate::in_lang;
 use switchyard::scenario::Bounds;
 use switchyard_picture::numbers::{seconds, short};
 use switchyard_picture::text::Lang;
@@ -155,7 +154,7 @@ fn parsed(figure: &str) -> Option<(&'static Name, Option<&'static Word>, &str)> 
 /// What a figure is called; `None` for a sentence, which says itself what it means.
 pub fn figure_name(figure: &str, lang: Lang) -> Option<String> {
     let (line, stat, owner) = parsed(figure)?;
-    let said = in_lang(lang, line.1, line.2);
+    let said = lang.pick(line.1, line.2);
     let said = match stat {
         Some(stat) if lang == Lang::Zh => format!("{}{said}", stat.2),
         Some(stat) => format!("{} {said}", stat.1),
@@ -171,9 +170,7 @@ pub fn figure_name(figure: &str, lang: Lang) -> Option<String> {
 /// A figure's value with its unit. Sentences are true or false.
 pub fn value_text(figure: &str, value: f64, lang: Lang) -> String {
     match parsed(figure) {
-        None => {
-            in_lang(lang, if value > 0.0 { "true" } else { "false" }, if value > 0.0 { "真" } else { "假" }).to_owned()
-        }
+        None => lang.pick(if value > 0.0 { "true" } else { "false" }, if value > 0.0 { "真" } else { "假" }).to_owned(),
         Some(((.., true), ..)) if value < 0.0 => format!("−{}", seconds(-value)).replace(' ', "\u{a0}"),
         Some(((.., true), ..)) => seconds(value).replace(' ', "\u{a0}"),
         Some(_) => short(value, 3),

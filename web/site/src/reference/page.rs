@@ -4,7 +4,6 @@ use super::figures::{bounds_text, figure_name, value_text};
 use super::lessons::Lessons;
 use super::moment::telling;
 use super::policy::Policy;
-use crate::in_lang;
 use crate::learn::chapter::FIGURE;
 use crate::learn::element::escaped;
 use crate::learn::figure::PLAYGROUND;
@@ -62,7 +61,7 @@ pub fn markdown(policy: &Policy, above: &Above<'_>, lang: Lang, runs: &Runs, les
 
 /// A family's policies, each with what it does.
 pub fn table(policies: &[Policy], lang: Lang) -> String {
-    let head = [in_lang(lang, "Policy", "策略"), in_lang(lang, "What it does", "做什么")];
+    let head = [lang.pick("Policy", "策略"), lang.pick("What it does", "做什么")];
     let row = |policy: &Policy| {
         let Policy { name, key, summary, .. } = policy;
         let link = format!("<a href=\"{}\">{name}</a>", policy.file());
@@ -75,7 +74,7 @@ pub fn table(policies: &[Policy], lang: Lang) -> String {
 
 impl Page<'_> {
     fn translate(&self, english: &'static str, chinese: &'static str) -> &'static str {
-        in_lang(self.lang, english, chinese)
+        self.lang.pick(english, chinese)
     }
 
     fn find(&self, key: &str) -> Option<&Policy> {
@@ -305,8 +304,8 @@ fn plain(value: &Value) -> String {
 
 fn default_text(kind: ParamKind, lang: Lang) -> String {
     match kind {
-        ParamKind::Durations { default: [], .. } => in_lang(lang, "none", "无").to_owned(),
-        ParamKind::Integers { default: [], .. } => in_lang(lang, "none", "无").to_owned(),
+        ParamKind::Durations { default: [], .. } => lang.pick("none", "无").to_owned(),
+        ParamKind::Integers { default: [], .. } => lang.pick("none", "无").to_owned(),
         kind => format!("<code>{}</code>", escaped(&kind.default_text())),
     }
 }

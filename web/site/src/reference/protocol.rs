@@ -1,6 +1,5 @@
 //! What the page of a protocol has beyond that of a policy: its words, and its mistakes with a run for each.
 
-use crate::in_lang;
 use crate::learn::element::escaped;
 use crate::learn::figure::PLAYGROUND;
 use anyhow::Result;
@@ -25,6 +24,6 @@ pub fn sections(key: &str, lang: Lang) -> Result<String> {
         Ok(format!("- `{}`: <a href=\"{PLAYGROUND}#{link}\">{}</a>\n", rule.key, said(rule.question)))
     };
     let items = profile.mistakes.iter().map(item).collect::<Result<String>>()?;
-    let (words, mistakes) = (in_lang(lang, "Words and costs", "术语与代价"), lang.translate(Text::BreakRule));
+    let (words, mistakes) = (lang.pick("Words and costs", "术语与代价"), lang.translate(Text::BreakRule));
     Ok(format!("## {words}\n\n<table class=\"facts\"><tbody>{rows}</tbody></table>\n\n## {mistakes}\n\n{items}"))
 }

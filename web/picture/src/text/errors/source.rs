@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Crates of the core that the playground does not use.
-const APART: [&str; 3] = ["diagram", "explore", "history"];
+/// Crates of the core that the playground does not use, or that have no messages.
+const APART: [&str; 4] = ["diagram", "explore", "history", "text"];
 /// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone, or that
 /// have their own Chinese.
 const ELSEWHERE: [&str; 24] = [

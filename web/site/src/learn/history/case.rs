@@ -5,7 +5,6 @@
 //! `last returns VALUE`, and those of [`clocks`] and [`commit`].
 
 use super::{clocks, commit};
-use crate::in_lang;
 use crate::learn::element::escaped;
 use crate::learn::figure::{BROAD, PHONE, for_screens};
 use crate::learn::sources;
@@ -157,7 +156,7 @@ impl Case {
         // The legend would call the events that a figure of clocks compares successes.
         let legend = if self.link.is_some() { legend } else { String::new() };
         let stops: String = stops.iter().map(|stop| format!("<li>{}</li>", escaped(&stop.sentence))).collect();
-        let (title, legend) = (in_lang(lang, "The picture in words", "图的文字版"), escaped(&legend));
+        let (title, legend) = (lang.pick("The picture in words", "图的文字版"), escaped(&legend));
         format!("<details class=\"transcript\"><summary>{title}</summary><p>{legend}</p><ol>{stops}</ol></details>")
     }
 }

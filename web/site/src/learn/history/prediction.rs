@@ -1,7 +1,6 @@
 //! Questions that a checker answers: the right choice is the only one whose facts are true.
 
 use super::case::{Case, Source};
-use crate::in_lang;
 use crate::learn::element::escaped;
 use crate::learn::question::radios;
 use crate::learn::words::Word;
@@ -80,7 +79,7 @@ impl Prediction {
             Word::Predict.translate(lang),
             escaped(&self.ask),
             radios(place, self.choices.iter().map(|choice| &*choice.say)),
-            in_lang(lang, "Ask the checker", "看检查器的结论"),
+            lang.pick("Ask the checker", "看检查器的结论"),
             Word::Answer.translate(lang),
             escaped(&self.choices[*right].say),
             escaped(&self.because),

@@ -4,7 +4,6 @@
 //! chosen one. [`switchyard::exercise::puzzle`] has the codes.
 
 use super::case::{Case, Source};
-use crate::in_lang;
 use crate::learn::element::escaped;
 use crate::learn::figure::{PHONE, choice};
 use crate::learn::sources;
@@ -94,8 +93,8 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
     };
     let goal = |(goal, is_met): (&Goal, &bool)| {
         let (class, sign, name) = match is_met {
-            true => ("met", '✓', in_lang(lang, "met", "已达成")),
-            false => ("unmet", '✗', in_lang(lang, "not met", "未达成")),
+            true => ("met", '✓', lang.pick("met", "已达成")),
+            false => ("unmet", '✗', lang.pick("not met", "未达成")),
         };
         format!("<li><b class=\"{class}\" role=\"img\" aria-label=\"{name}\">{sign}</b> {}</li>", said(&goal.say))
     };
@@ -114,7 +113,7 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
         Word::Exercise.translate(lang),
         said(&written.task),
         written.choices.iter().enumerate().map(knob).collect::<String>(),
-        in_lang(lang, "A hint", "提示"),
+        lang.pick("A hint", "提示"),
         said(&written.hint),
         Word::Code.translate(lang),
     );
