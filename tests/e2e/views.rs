@@ -32,38 +32,20 @@ const looks = (one) => {
 };
 return { all: found.length, marked: found.filter(looks).length };"#;
 
-impl Page {
-    /// Waits until there are marks about this, and checks that all of them look selected, or none.
-    async fn marks(&self, place: &str, word: &str, selected: bool) -> Result<()> {
-        let what = format!("{word} to be {} in {place}", if selected { "selected" } else { "as others" });
-        let look = async || {
-            let marks: Marks = self.ask(MARKS, vec![json!(word), json!(place)]).await?;
-            Ok((marks.all > 0 && marks.marked == if selected { marks.all } else { 0 }).then_some(()))
-        };
-        let waited = self.until(&what, look).await;
-        match waited {
-            Ok(()) => Ok(()),
-            Err(error) => {
-                let marks: Marks = self.ask(MARKS, vec![json!(word), json!(place)]).await?;
-                Err(error.context(format!("{marks:?}")))
-            }
+/// Waits until there are marks about this, and checks that all of them look selected, or none.
+async fn check_marks(page: &Page, place: &str, word: &str, selected: bool) -> Result<()> {
+    let what = format!("{word} to be {} in {place}", if selected { "selected" } else { "as others" });
+    let look = async || {
+        let marks: Marks = page.ask(MARKS, vec![json!(word), json!(place)]).await?;
+        Ok((marks.all > 0 && marks.marked == if selected { marks.all } else { 0 }).then_some(()))
+    };
+    let waited = page.until(&what, look).await;
+    match waited {
+        Ok(()) => Ok(()),
+        Err(error) => {
+            let marks: Marks = page.ask(MARKS, vec![json!(word), json!(place)]).await?;
+            Err(error.context(format!("{marks:?}")))
         }
-    }
-
-    /// The attribute of the first element that this selector finds.
-    async fn attribute(&self, selector: &str, name: &str) -> Result<Option<String>> {
-        let script = "return document.querySelector(arguments[0])?.getAttribute(arguments[1]) ?? null";
-        self.ask(script, vec![json!(selector), json!(name)]).await
-    }
-
-    /// Clicks on the first element that this selector finds, wherever it is.
-    async fn press_on(&self, selector: &str) -> Result<()> {
-        let script = "
-            const found = document.querySelector(arguments[0]);
-            found?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-            return !!found;";
-        let pressed = async || Ok(self.ask::<bool>(script, vec![json!(selector)]).await?.then_some(()));
-        self.until(selector, pressed).await
     }
 }
 
@@ -82,16 +64,16 @@ async fn what_is_selected_in_one_view_is_selected_in_all() -> Result<()> {
         // A task that waits, on the stage: in its queue, in the events, in the log.
         let words = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
         let task = task_word(&words)?;
-        page.marks(".stage", &task, false).await?;
+        check_marks(page, ".stage", &task, false).await?;
         page.press_on(&format!(".stage [data-testid=slot][data-about='{words}']")).await?;
-        page.marks(".stage", &task, true).await?;
+        check_marks(page, ".stage", &task, true).await?;
         page.click("tab-queues").await?;
-        page.marks(".queues", &task, true).await?;
+        check_marks(page, ".queues", &task, true).await?;
         page.click("tab-log").await?;
-        page.marks(".log", &task, true).await?;
+        check_marks(page, ".log", &task, true).await?;
         page.click("tab-events").await?;
         page.choose("event-place", "selected").await?;
-        page.marks(".event-list", &task, true).await?;
+        check_marks(page, ".event-list", &task, true).await?;
         let told: Vec<String> =
             page.ask("return [...document.querySelectorAll('.event')].map((one) => one.dataset.about)", vec![]).await?;
         ensure!(told.iter().all(|words| words.split(' ').any(|word| word == task)), "{told:?} is not all about {task}");
@@ -107,31 +89,31 @@ async fn what_is_selected_in_one_view_is_selected_in_all() -> Result<()> {
             )
             .await?;
         let running = task_word(&words)?;
-        page.marks(".stage", &task, true).await?;
+        check_marks(page, ".stage", &task, true).await?;
         page.press_on(&format!(".span[data-about='{words}']")).await?;
-        page.marks(".gantt", &running, true).await?;
+        check_marks(page, ".gantt", &running, true).await?;
         let event = words.split(' ').find(|word| word.starts_with("event-")).context("a bar has its event")?.to_owned();
         page.click("tab-events").await?;
         page.choose("event-place", "selected").await?;
-        page.marks(".event-list", &event, true).await?;
+        check_marks(page, ".event-list", &event, true).await?;
 
         // An entry of the log.
         page.click("tab-log").await?;
         let words = page.attribute(".log .cell[data-about^=task]", "data-about").await?.context("entries about tasks")?;
         page.press_on(&format!(".log .cell[data-about='{words}']")).await?;
-        page.marks(".log", &task_word(&words)?, true).await?;
+        check_marks(page, ".log", &task_word(&words)?, true).await?;
 
         // A control node, in terms and lanes; a worker, in queues and the names of bars.
         page.click("control-n2").await?;
         page.click("tab-terms").await?;
-        page.marks(".lanes", "control-1", true).await?;
+        check_marks(page, ".lanes", "control-1", true).await?;
         page.click("tab-lanes").await?;
-        page.marks(".spacetime-names", "control-1", true).await?;
-        page.marks(".spacetime-names", "worker-2", false).await?;
+        check_marks(page, ".spacetime-names", "control-1", true).await?;
+        check_marks(page, ".spacetime-names", "worker-2", false).await?;
         page.click("worker-w3").await?;
-        page.marks(".spacetime-names", "worker-2", true).await?;
+        check_marks(page, ".spacetime-names", "worker-2", true).await?;
         page.click("tab-queues").await?;
-        page.marks(".queues", "worker-2", true).await
+        check_marks(page, ".queues", "worker-2", true).await
     })
     .await
 }

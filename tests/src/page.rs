@@ -121,6 +121,22 @@ impl Moment {
 }
 
 impl Page {
+    /// The attribute of the first element that this selector finds.
+    pub async fn attribute(&self, selector: &str, name: &str) -> Result<Option<String>> {
+        let script = "return document.querySelector(arguments[0])?.getAttribute(arguments[1]) ?? null";
+        self.ask(script, vec![json!(selector), json!(name)]).await
+    }
+
+    /// Clicks on the first element that this selector finds, wherever it is.
+    pub async fn press_on(&self, selector: &str) -> Result<()> {
+        let script = "
+            const found = document.querySelector(arguments[0]);
+            found?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+            return !!found;";
+        let pressed = async || Ok(self.ask::<bool>(script, vec![json!(selector)]).await?.then_some(()));
+        self.until(selector, pressed).await
+    }
+
     /// Loads a page of the site anew, also when only its fragment differs from the present one.
     pub async fn load(&self, path: &str) -> Result<()> {
         self.client.goto("about:blank").await?;
