@@ -37,7 +37,7 @@
 //! | `algorithms` | [`optimize`], [`kube`] | packing, assignment and shop schedules; the rules of the kube-scheduler and the horizontal autoscaler | policies, the passing of time |
 //! | `policies` | [`queue`], [`balance`], [`place`], [`predict`], [`retry`], [`guard`], [`admit`], [`detect`], [`heal`], [`standby`], [`scale`], [`partition`], [`batch`] | the policy families: for each a trait, a table, and one file per policy | traces, scenarios, the world |
 //! | `trace` | [`trace`], [`predicate`], [`check`] | events with their reasons, sinks, the fingerprint; predicates and invariants | scenarios, the world |
-//! | `scenario` | [`scenario`] | the configuration of a run, parsed from YAML and validated | how it runs, other formats |
+//! | `scenario` | [`scenario`] | the configuration of a run, parsed from YAML and validated; [`scenario::RunConfig`] takes new keys | how it runs, other formats |
 //! | `world` | [`world`], [`ledger`], [`stats`], [`swarm`], [`view`], [`expect`], [`progress`] | the simulation; its replicated state machine, statistics and random faults; read models, expectations and their metrics, liveness | built-in scenarios, rewinding, file formats |
 //! | `import` | [`import`] | scenarios from tables, logs, graphs, Compose files and manifests | the world |
 //! | `cluster` | [`cluster`] | a cluster as `kubectl` printed it: why a pod is pending, what if, how much more fits | the world |

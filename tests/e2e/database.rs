@@ -23,7 +23,7 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
         let _: bool = page.ask(CATCH, vec![]).await?;
         page.type_text("w").await?;
         let (name, _, size, text) = saved(page, "save-db").await?;
-        let file = save("leader-crash", &scenario.into(), at).map_err(|why| anyhow!("{why:?}"))?;
+        let file = save("leader-crash", &scenario.clone().into(), at).map_err(|why| anyhow!("{why:?}"))?;
         ensure!(size as usize == file.len() && text == String::from_utf8_lossy(&file), "{name} has other bytes");
 
         page.open("").await?;
