@@ -3262,6 +3262,14 @@ export interface Io {
   length: Duration;
 }
 
+/** One I/O burst, during which a task releases its CPU. */
+export interface IoBurst {
+  /** Work that the task has done in all when the burst begins. */
+  after: Duration;
+  /** Duration of the burst. */
+  length: Duration;
+}
+
 /**
  * An event about a batch job. `job` is a place among the scenario's jobs, `stage` one among that job's
  * stages.
@@ -5295,6 +5303,8 @@ export interface Scenario {
   batch?: Batch | null;
   /** Comparison with other consensus protocols under the same faults. Default: no comparison. */
   compare?: Compare | null;
+  /** Time lost on each context switch, under a queue discipline that does not set its own. Default 0. */
+  context_switch?: Duration;
   /**
    * Consensus protocol of the control plane, with its parameters. Default: 1 control node that never
    * fails.
@@ -6547,6 +6557,11 @@ export interface TaskSpec {
    * I/O bursts, during which a task releases its CPU. Default: that of its source, or else no I/O.
    */
   io?: Io | null;
+  /**
+   * I/O bursts at given points of the task's work, in their order; they take the place of its source's
+   * `io`. Default: none.
+   */
+  io_bursts?: IoBurst[];
   /**
    * Routing key, such as a session or user ID: hashing balancers send equal keys to the same node.
    * Default: that of its source, or else a unique key per task.
