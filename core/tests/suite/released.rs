@@ -77,7 +77,8 @@ fn links_open_where_they_did() {
 fn codes_prove_what_they_proved() {
     let codes: Vec<_> = releases().iter().map(|release| read(&release.join("codes.txt"))).collect();
     let refused = codes.iter().flat_map(|codes| codes.lines()).filter_map(|code| {
-        let refused = exercise::verify(code).err()?;
+        let is_puzzle = exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some();
+        let refused = if is_puzzle { exercise::puzzle::verify(code).err()? } else { exercise::verify(code).err()? };
         Some(format!("{code}: {refused}"))
     });
     let refused: Vec<_> = refused.collect();

@@ -55,7 +55,8 @@ fn wrong_words_are_named_with_what_was_expected() {
     wrong_after_node(
         "nodez: 3",
         "line 3, column 1: there is no field \"nodez\": expected one of version, title, summary, seed, until, control, compare, logs, disks, nodes, \
-         workload, services, policies, network, script, faults, errors, redundancy, alarms, autoscale, data, batch, lanes, expect, notes \
+         workload, services, policies, network, script, faults, errors, redundancy, alarms, autoscale, data, batch, lanes, expect, notes, \
+         context_switch \
          (did you mean \"nodes\"?)",
     );
     wrong_after_node(

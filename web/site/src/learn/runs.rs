@@ -9,7 +9,7 @@ use switchyard::builtin;
 use switchyard::clock::{Duration, Time};
 use switchyard::expect::{self, Claim};
 use switchyard::predicate::{ExpectationTarget, Predicate};
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario};
 use switchyard::world::World;
 
 /// Which run: a scenario, what of it is replaced, and the moment that is looked at, the end without one.
@@ -62,14 +62,25 @@ impl Runs {
         Ok(names)
     }
 
-    /// The scenario of a run.
+    /// The scenario of a run, for a figure or a question.
+    ///
+    /// # Errors
+    /// As for [`Runs::config`], and when it has later keys.
+    pub fn scenario(&self, run: &Run) -> Result<Scenario> {
+        self.config(run)?
+            .as_scenario()
+            .cloned()
+            .with_context(|| format!("{}: a figure takes no later keys", run.scenario))
+    }
+
+    /// The configuration of a run.
     ///
     /// # Errors
     /// There is none, or it does not fit what is replaced.
-    pub fn scenario(&self, run: &Run) -> Result<Scenario> {
+    pub fn config(&self, run: &Run) -> Result<RunConfig> {
         let name = &run.scenario;
         let sets: Vec<_> = run.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-        let parse = |text: &str| Scenario::parse_with(text, &sets).with_context(|| name.clone());
+        let parse = |text: &str| RunConfig::parse_with(text, &sets).with_context(|| name.clone());
         if self.is_own(name) {
             return parse(&fs::read_to_string(self.folder.join(format!("{name}.yaml")))?);
         }
@@ -85,7 +96,7 @@ impl Runs {
     /// The scenario does not run.
     pub fn world<T>(&self, run: &Run, look: impl FnOnce(&World) -> T) -> Result<T> {
         if !self.worlds.borrow().contains_key(run) {
-            let mut world = World::new(&self.scenario(run)?).with_context(|| run.scenario.clone())?;
+            let mut world = World::from_config(&self.config(run)?).with_context(|| run.scenario.clone())?;
             world.run(run.at.unwrap_or(Time::NEVER), &mut ());
             self.worlds.borrow_mut().insert(run.clone(), world);
         }
@@ -109,7 +120,7 @@ impl Runs {
     /// # Errors
     /// There is no such scenario, or no such value.
     pub fn setting(&self, run: &Run, path: &str) -> Result<f64> {
-        let scenario = serde_json::to_value(self.scenario(run)?)?;
+        let scenario = serde_json::to_value(self.config(run)?)?;
         let value = scenario.pointer(&format!("/{}", path.replace('.', "/")));
         let number =
             |value: &serde_json::Value| value.as_f64().or_else(|| Some(moment(value.as_str()?).ok()?.as_secs_f64()));
@@ -122,7 +133,7 @@ impl Runs {
     /// The scenario does not run.
     pub fn claims(&self, name: &str) -> Result<Vec<Claim>> {
         let run = Run { scenario: name.to_owned(), ..Run::default() };
-        let scenario = self.scenario(&run)?;
+        let scenario = self.config(&run)?.scenario;
         self.world(&run, |world| expect::claims(&scenario, &world.view(), world))
     }
 }

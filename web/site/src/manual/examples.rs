@@ -6,10 +6,9 @@ use crate::learn::runs::Runs;
 use anyhow::{Context as _, Result, anyhow};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use switchyard::clock::Time;
-use switchyard::scenario::to_flow;
-use switchyard::scenario::{Scenario, from_text};
-use switchyard::{builtin, link};
+use switchyard::builtin;
+use switchyard::link::RunLink;
+use switchyard::scenario::{RunConfig, from_text, to_flow};
 
 /// A value of up to this many bytes fits one line; among such values the shortest scenario wins.
 const LINE: usize = 60;
@@ -36,8 +35,8 @@ pub fn examples(runs: &Runs) -> Result<BTreeMap<String, Example>> {
     let mut scenarios: Vec<_> = built_in.collect();
     for name in runs.own()? {
         let text = source(&format!("manual/scenarios/{name}.yaml"))?;
-        let scenario = Scenario::parse(&text).with_context(|| name.clone())?;
-        scenarios.push((name, link::encode(&scenario, &[], Time::ZERO, None), text));
+        let config = RunConfig::parse(&text).with_context(|| name.clone())?;
+        scenarios.push((name, RunLink::to(config).encode(), text));
     }
     let mut best = BTreeMap::<String, Example>::new();
     for (scenario, fragment, text) in scenarios {

@@ -33,7 +33,7 @@ const ELSEWHERE: [&str; 24] = [
     "session/race/figure.rs",
     "session/race/table.rs",
     "solve",
-    "trace/predicate/happening.rs",
+    "trace/predicate/category.rs",
     "world/expect",
 ];
 /// What stands around names and messages and says nothing itself, the syntax of Kubernetes and Rhai, and parts of summaries.
