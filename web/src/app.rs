@@ -366,7 +366,7 @@ impl Component for App {
         let (embed, task) = (self.ui.embed, self.ui.task.as_ref().filter(|_| !is_covered));
         if let Some(room) = self.ui.present {
             return html! {
-                <div class="page" data-shows_details="true" data-playing={self.frame.playing.to_string()}>
+                <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
                     <Stylesheet text={self.ui.selection().style()} />
                     { notice(&scene) }{ halt(&scene) }
                     { present(&scene, room) }
@@ -409,7 +409,7 @@ impl Component for App {
             },
         };
         html! {
-            <div class="page" data-shows_details={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
+            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
                 { notice(&scene) }{ halt(&scene) }{ notes::bar(&scene) }

@@ -170,7 +170,7 @@ impl Component for Export {
                             }) }
                         </div>
                     </div>
-                    <div class="export-preview" data-colour_scheme={self.colour_scheme.key()} data-testid="export-preview" aria-busy={none.to_string()}>{ self.preview(scene) }</div>
+                    <div class="export-preview" data-dress={self.colour_scheme.key()} data-testid="export-preview" aria-busy={none.to_string()}>{ self.preview(scene) }</div>
                 </div>
             </Leaf>
         }

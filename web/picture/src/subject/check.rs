@@ -6,7 +6,7 @@ use crate::player::Player;
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::RunConfig;
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::{Area, Colour, Element, Font, SvgBuilder};
 
@@ -86,7 +86,7 @@ impl Drawn {
 
 /// A player of a built-in scenario, or of a scenario's text.
 pub fn player(scenario: &str) -> Player {
-    Player::new(builtin::scenario(scenario).unwrap_or_else(|| Scenario::parse(scenario).unwrap())).unwrap()
+    Player::new(builtin::scenario(scenario).map_or_else(|| RunConfig::parse(scenario).unwrap(), Into::into)).unwrap()
 }
 
 /// Frames of a run: its end, then earlier moments by rewinding, then its start.

@@ -67,7 +67,9 @@ impl<'a> Model<'a> {
         let mut tasks: Vec<_> = ids.filter_map(|id| session.task(id)).collect();
         sort_by_key(&mut tasks, |detail| (detail.task.id.0.into(), 0));
         let sources = &session.scenario().workload;
+        let added = &session.config().additions.workload;
         let has_io = !blocked.is_empty()
+            || added.iter().any(|it| it.tasks.iter().take(FEW).any(|task| !task.io_bursts.is_empty()))
             || sources.iter().any(|it| it.io.is_some() || it.tasks.iter().take(FEW).any(|task| task.io.is_some()));
         let past = Past::of(frame, 1, if few.is_some() { 1_500 } else { 250 });
         let length = queues().map(|queue| queue.length).sum();

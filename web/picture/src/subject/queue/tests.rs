@@ -100,6 +100,12 @@ fn shares_and_misses_are_those_of_the_run() {
 }
 
 #[test]
+fn listed_bursts_have_their_place_from_the_start() {
+    let tasks = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 5s, io_bursts: [{after: 3s, length: 2s}]}]}]}";
+    assert!(super::model::Model::of(&at(tasks, 1.0), Lang::En).has_io);
+}
+
+#[test]
 fn captions_tell_the_last_event_and_the_result() {
     assert_eq!(said(&at("shortest-remaining-time", 1.5)), "P2 preempted P1, which had 7 s left.");
     assert_eq!(said(&at("wrong-estimates", 21.0)), "optimist took 20 s; the estimate was 2 s.");
