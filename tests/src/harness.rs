@@ -7,6 +7,7 @@ use std::{
     fs,
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
+    sync::atomic::{AtomicBool, Ordering::Relaxed},
     time::Duration,
 };
 
@@ -17,6 +18,9 @@ use tokio::time::{Instant, sleep};
 use xtask::{files::files, scope::is_all, server::Server, site};
 
 use crate::browsers::Borrowed;
+
+/// Set by a bench, whose pages draw every frame.
+pub static IS_BENCH: AtomicBool = AtomicBool::new(false);
 
 /// How long the page may take to show something.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -90,8 +94,7 @@ impl Page {
         page.chromium("Browser.setDownloadBehavior", json!({ "behavior": "default" })).await?;
         page.complaints().await?;
         page.size(1440, 900).await?;
-        // The bench of painting shares this file, and is no test.
-        if cfg!(test) && !is_all() {
+        if !is_all() && !IS_BENCH.load(Relaxed) {
             page.before_pages(include_str!("harness/throttle.js")).await?;
         }
         // Most tests look closer at the whole cluster, and count on times: they meet the page as a returning visitor.

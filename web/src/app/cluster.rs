@@ -32,7 +32,8 @@ impl App {
         let stays = matches!(
             command,
             Command::Cluster(_)
-                | Command::ToggleDialog(Dialog::None | Dialog::Menu | Dialog::Help | Dialog::Palette | Dialog::Saved)
+                | Command::CloseDialog
+                | Command::ToggleDialog(Dialog::Menu | Dialog::Help | Dialog::Palette | Dialog::Saved)
                 | Command::Share
                 | Command::LinkCopied(_)
                 | Command::SwitchLanguage

@@ -212,6 +212,7 @@ async fn seeking(page: &Page) -> Result<bool> {
 
 #[tokio::main]
 async fn main() -> Result<()> {
+    harness::IS_BENCH.store(true, std::sync::atomic::Ordering::Relaxed);
     let mut met = vec![load::slow_lines().await?];
     visit("paint", async |page| {
         let meter = json!({ "source": include_str!("meter.js") });
