@@ -148,7 +148,7 @@ async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_counterexample() 
         page.chromium("Performance.enable", json!({ "timeDomain": "threadTicks" })).await?;
         let mut used = vec![script_ms(page).await?];
         click(page, "hunt").await?;
-        let tried = "return document.querySelector('progress')?.value ?? 0";
+        let tried = "return document.querySelector('#lab progress')?.value ?? 0";
         page.until("seeds", async || {
             used.push(script_ms(page).await?);
             Ok((page.ask::<f64>(tried, Vec::new()).await? >= 200.0).then_some(()))

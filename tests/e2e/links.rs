@@ -68,7 +68,7 @@ impl Site {
         match said.program {
             Some(said::Program::Playground) if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
             Some(said::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
-            Some(said::Program::Playground) if link::is_link(&fragment) => drop(link::decode(&fragment)?),
+            Some(said::Program::Playground) if link::is_link(&fragment) => drop(link::RunLink::decode(&fragment)?),
             Some(said::Program::Laboratory) if !fragment.is_empty() => {
                 LabInput::open(&fragment).map_err(anyhow::Error::msg)?;
             }

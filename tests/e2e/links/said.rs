@@ -152,7 +152,7 @@ impl Said {
 
     /// A figure's scenario that is neither a good link, nor a built-in's name, nor YAML of several lines is a file's name.
     fn scenario(&mut self, scenario: &str) {
-        let known = builtin::TITLES.iter().any(|(key, _)| *key == scenario) || link::decode(scenario).is_ok();
+        let known = builtin::TITLES.iter().any(|(key, _)| *key == scenario) || link::RunLink::decode(scenario).is_ok();
         if !known && !switchyard::lab::LabInput::is_experiment(scenario) && !scenario.contains('\n') {
             self.name(scenario);
         }
