@@ -60,9 +60,11 @@ impl Task {
     /// The exercise that takes place in this scenario: the present one, that of the address, or a built-in one.
     pub fn of_config(config: &RunConfig, present: Option<&Self>) -> Option<Self> {
         let scenario = config.as_scenario()?;
-        let fits = |task: &Self| task.scenario().runs_like(scenario) || task.is_attempted_in(scenario);
+        // The title tells an exercise from a scenario whose knob was turned to the same run.
+        let is_set_in = |task: &Self| task.scenario().title == scenario.title && task.scenario().runs_like(scenario);
+        let fits = |task: &Self| is_set_in(task) || task.is_attempted_in(scenario);
         let asked = || Self::parse(&crate::address::exercise()?).ok().filter(fits);
-        let builtin = || Assignment::released(exercise::of_scenario(scenario)?).map(Self::new);
+        let builtin = || Assignment::released(exercise::of_scenario(scenario)?).map(Self::new).filter(is_set_in);
         present.cloned().filter(fits).or_else(asked).or_else(builtin)
     }
 
