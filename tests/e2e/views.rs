@@ -304,14 +304,14 @@ async fn charts_keep_what_was_seen_after_going_back() -> Result<()> {
         page.open(&moment("playground", 30_000_000)?).await?;
         page.play(false).await?;
         page.click("tab-metrics").await?;
-        let lines = "return [...document.querySelectorAll('[data-testid=chart] path:not(.grid-line)')].map((path) => path.getAttribute('d').length)";
+        let lines = "return [...document.querySelectorAll('[data-testid=chart] path')].map((path) => path.getAttribute('d').length)";
         let seen: Vec<usize> = page.until("charts", async || Ok(Some(page.ask::<Vec<usize>>(lines, vec![]).await?).filter(|all| all.len() == 7))).await?;
         ensure!(seen.iter().all(|length| *length > 40), "{seen:?}");
         page.find("histogram").await?;
         page.scrub(0.04).await?;
         let back: Vec<usize> = page.ask(lines, vec![]).await?;
         ensure!(back == seen, "{back:?} after {seen:?}");
-        let veiled: bool = page.ask("return parseFloat(document.querySelector('.veil').style.left) < 60", vec![]).await?;
+        let veiled: bool = page.ask("const veil = document.querySelector('.veil'); return veil.getBBox().width > 0.4 * veil.ownerSVGElement.clientWidth", vec![]).await?;
         ensure!(veiled, "what is to come is not veiled");
         Ok(())
     })

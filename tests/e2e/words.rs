@@ -41,7 +41,8 @@ async fn figures_say_their_formulas_and_bars_their_names() -> Result<()> {
         ensure!(page.text("banner").await?.is_none(), "nothing went wrong");
         page.press(&[fantoccini::key::Key::End]).await?;
         page.click("tab-gantt").await?;
-        let names = "return [...document.querySelectorAll('.span-name')].map((name) => name.textContent).join(' ')";
+        let names =
+            "return [...document.querySelectorAll('.span-names text')].map((name) => name.textContent).join(' ')";
         page.until("the names on the bars", async || {
             Ok((page.ask::<String>(names, vec![]).await? == "Alice Bob Carol").then_some(()))
         })

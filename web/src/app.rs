@@ -567,7 +567,7 @@ impl App {
             shows_details: self.ui.shows_details(),
             has_selection: self.ui.subject != Selected::System,
         });
-        let (now, is_new) = (view.now, geometry != self.measured);
+        let is_new = geometry != self.measured;
         if self.drawn.stages == Stages::Protocols {
             self.paint_lanes(&document, is_new);
         }
@@ -584,7 +584,6 @@ impl App {
         if let Some(world) = session.beside_world() {
             self.painter_there.paint(&document, world, self.frame.reach, &self.tiles);
         }
-        self.painter.mark_now(&document, now);
     }
 
     /// Language and theme, where style sheets and screen readers look for them.

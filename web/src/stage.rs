@@ -11,7 +11,6 @@ mod batch;
 mod swarm;
 pub mod field;
 pub mod paint;
-mod mirror;
 pub mod picture;
 pub mod ring;
 pub mod rove;

@@ -13,5 +13,7 @@ pub mod glossary;
 pub mod knob;
 pub mod notes;
 pub mod script;
+pub mod mirror;
+pub mod drawing;
 pub mod plot;
 pub mod pulse;

@@ -6,8 +6,6 @@ pub mod stage;
 pub mod ring;
 pub mod card;
 pub mod message;
-pub mod gantt;
-pub mod chart;
 pub mod log;
 pub mod space_time;
 pub mod geometry;

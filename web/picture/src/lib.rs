@@ -15,7 +15,8 @@
 //! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | the reader's own policy: colours and edits of its source, samples to run it in, its rivals |
-//! | [`layout`] | positions for the stage, ring, cards, Gantt chart, space-time diagram, charts |
+//! | [`parts`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
+//! | [`layout`] | positions for the stage, ring, cards and space-time diagram |
 //! | [`subject`] | a picture for each subject of a scenario, with its caption and its knob |
 //! | [`still`] | figures as SVG |
 //! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
@@ -42,6 +43,8 @@ pub mod scan;
 pub mod player;
 pub mod wording;
 pub mod script;
+pub mod parts;
+pub mod chart;
 pub mod layout;
 pub mod subject;
 pub mod still;

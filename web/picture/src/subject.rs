@@ -8,9 +8,7 @@ mod canvas;
 #[cfg(test)]
 mod check;
 mod knob;
-mod parts;
 mod past;
-mod plot;
 mod lanes;
 
 mod queue;

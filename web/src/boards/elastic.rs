@@ -6,7 +6,7 @@ use crate::widgets::plot::plot;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
 use switchyard::view::{ElasticView, Health};
-use switchyard_picture::layout::chart::{Chart, Line, plain};
+use switchyard_picture::chart::metrics::{Chart, Line};
 use switchyard_picture::numbers::{decimal, percent, seconds};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
@@ -34,7 +34,7 @@ pub(crate) fn section(scene: &Scene) -> Html {
         <div class="elastic" data-testid="elastic">
             <Stylesheet text={SHEET} />
             <dl class="bigs">{ for figures(scene, view).into_iter().map(big) }</dl>
-            <div class="charts">{ for charts(view, reach).iter().map(|chart| plot(scene, chart)) }</div>
+            <div class="charts">{ for charts(view, reach).into_iter().map(|chart| plot(scene, chart, None)) }</div>
         </div>
     }
 }
@@ -67,13 +67,11 @@ fn figures(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
 
 /// The charts of the parts that the run has.
 fn charts(view: &ElasticView, reach: Time) -> Vec<Chart> {
-    let line =
-        |place: usize, class, name| Line::of(class, name, view.trend.lines[place].iter().copied().map(f64::from));
-    let chart =
-        |title, lines| Chart { title, lines, width: view.trend.width, reach, top: None, told: plain, columns: 240.0 };
+    let line = |index: usize, style, name| Line::of(style, name, &view.trend.lines[index]);
+    let chart = |title, lines| Chart { columns: 240.0, ..Chart::new(title, lines, view.trend.width, reach) };
     let mut charts = Vec::new();
     if !view.autoscalers.is_empty() {
-        let lines = vec![line(0, "waiting", Some(Text::ChartWanted)), line(1, "running", Some(Text::ChartReady))];
+        let lines = vec![line(0, 1, Some(Text::ChartWanted)), line(1, 0, Some(Text::ChartReady))];
         charts.push(chart(Text::ChartContainers, lines));
     }
     for (is_shown, title, place) in [
@@ -84,7 +82,7 @@ fn charts(view: &ElasticView, reach: Time) -> Vec<Chart> {
     ] {
         if is_shown {
             let top = view.trend.lines[place].iter().all(|value| *value == 0.0).then_some(1.0);
-            charts.push(Chart { top, ..chart(title, vec![line(place, "running", None)]) });
+            charts.push(Chart { top, ..chart(title, vec![line(place, 0, None)]) });
         }
     }
     charts

@@ -19,7 +19,7 @@ use crate::widgets::plot::plot;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
 use switchyard::view::{Metrics, ResilienceView};
-use switchyard_picture::layout::chart::{self, Chart};
+use switchyard_picture::chart::metrics::{Chart, requests_chart};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
@@ -62,10 +62,9 @@ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
 
 /// What a lane of a race shows in the place of its tasks; all lanes have one scale.
 pub fn lane_chart<'a>(scene: &Scene, own: &Metrics, all: impl Iterator<Item = &'a Metrics>) -> Option<Html> {
-    let of = |metrics: &Metrics| metrics.clients().map(|figures| chart::requests_chart(&figures.trend, reach(scene)));
-    let most =
-        all.filter_map(of).flat_map(|chart| chart.lines).flat_map(|line| line.values).flatten().fold(0.0, f64::max);
-    let chart = of(own).map(|chart| plot(scene, &Chart { top: Some(ticks::top(most)), ..chart }));
+    let of = |metrics: &Metrics| metrics.clients().map(|figures| requests_chart(&figures.trend, reach(scene)));
+    let most = all.filter_map(of).flat_map(|chart| chart.lines).flat_map(|line| line.values).fold(0.0, f64::max);
+    let chart = of(own).map(|chart| plot(scene, Chart { top: Some(ticks::top(most)), ..chart }, None));
     let chart = chart.or_else(|| own.detector().map(|figures| supervision::suspicion(scene, &figures.trend)));
     let chart = chart.or_else(|| own.availability().map(|figures| supervision::options(scene, figures)))?;
     Some(html! { <div class="racer-chart resilience">{ chart }</div> })

@@ -2,13 +2,15 @@
 
 use crate::state::{Command, Scene};
 use crate::widgets::draft::Draft;
+use crate::widgets::drawing::drawing;
 use gloo_timers::callback::Timeout;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::cost::{self, MessageCost};
 use switchyard::scenario::Scenario;
-use switchyard_picture::layout::chart::polyline;
+use switchyard_diagram::svg::{Colour, Style};
+use switchyard_picture::chart::line::{LineChart, Series};
 use switchyard_picture::library;
-use switchyard_picture::numbers::{decimal, rate};
+use switchyard_picture::numbers::rate;
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
@@ -17,10 +19,6 @@ use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
 pub const SIZES: [u16; 11] = [5, 8, 20, 50, 100, 200, 500, 1_000, 2_000, 3_500, 5_000];
 /// When the messages are counted: after the first election, for so long.
 const COUNTED: (Time, Duration) = (Time(2 * SECOND), Duration(SECOND));
-/// The width and the height of the drawing.
-const SHAPE: (f64, f64) = (300.0, 120.0);
-/// The most messages of a second that the drawing has room for, as a power of ten; it begins at one.
-const DECADES: f64 = 5.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -112,10 +110,6 @@ impl Scale {
     }
 
     fn curve(&self, scene: &Scene, workers: u16) -> Html {
-        let (width, height) = SHAPE;
-        let line = |of: fn(&MessageCost) -> f64| {
-            polyline(self.costs.iter().map(|cost| [across(cost.workers), up(of(cost))].map(|it| decimal(it, 1))))
-        };
         let here = self.costs.iter().find(|cost| cost.workers >= workers);
         let said = here.map_or_else(String::new, |cost| {
             scene.fill(
@@ -123,51 +117,38 @@ impl Scale {
                 &[&rate(cost.all()), &rate(cost.heartbeats), &rate(cost.tasks), &rate(cost.consensus)],
             )
         });
-        let across_label = |size: u16| {
-            html! { <text class="tick" x={decimal(across(size), 0)} y={(height + 13.0).to_string()} text-anchor="middle">{ size }</text> }
-        };
-        let up_label = |power: i32| {
-            let y = up(10_f64.powi(power));
-            html! {
-                <>
-                    <path class="grid-line" d={format!("M34 {0}H{width}", decimal(y, 1))} />
-                    <text class="tick" x="30" y={decimal(y + 3.5, 1)} text-anchor="end">{ ["1", "10", "100", "1k", "10k", "100k"][power as usize] }</text>
-                </>
-            }
-        };
+        // Both axes are logarithmic.
+        let series = [
+            (Text::CostAll, MessageCost::all as fn(&MessageCost) -> f64, Colour::Text, ""),
+            (Text::CostHeartbeats, |cost| cost.heartbeats, Colour::Class7, "2 3"),
+            (Text::CostTasks, |cost| cost.tasks, Colour::Class1, "6 2"),
+            (Text::CostConsensus, |cost| cost.consensus, Colour::Term0, "8 2 2 2"),
+        ];
+        let series = series.map(|(name, messages, colour, dash)| {
+            let points = self.costs.iter().map(|cost| (power(cost.workers), messages(cost).max(1.0).log10()));
+            Series::new(scene.translate(name), points.collect(), Style::line(colour, 1.8).dash(dash))
+        });
+        let drawing = drawing(Some(scene.fill(Text::CostLabel, &[&said])), Some(190.0), move |pen, area| {
+            let x_ticks = &[5, 50, 500, 5_000].map(|size| (power(size), size.to_string()));
+            let y_ticks = (0..).map(f64::from).zip(["1", "10", "100", "1k", "10k", "100k"].map(String::from)).collect();
+            let chart = LineChart {
+                title: "",
+                series: &series,
+                span: cost::WORKERS.map(power).into(),
+                x_ticks,
+                x_name: "",
+                y_ticks,
+            };
+            chart.draw(pen, area).rule(pen, power(workers), Style::line(Colour::Accent, 1.5));
+        });
         html! {
-            <figure class="cost">
-                <figcaption>
-                    <span class="key all">{ scene.translate(Text::CostAll) }</span>
-                    <span class="key heartbeats">{ scene.translate(Text::CostHeartbeats) }</span>
-                    <span class="key tasks">{ scene.translate(Text::CostTasks) }</span>
-                    <span class="key consensus">{ scene.translate(Text::CostConsensus) }</span>
-                </figcaption>
-                <svg viewBox={format!("0 -6 {width} {}", height + 24.0)} role="img" aria-label={scene.fill(Text::CostLabel, &[&said])} data-testid="cost-curve" data-points={self.costs.len().to_string()}>
-                    { for [0, 1, 2, 3, 4, 5].into_iter().map(up_label) }
-                    { for [5, 50, 500, 5_000].into_iter().map(across_label) }
-                    <path class="all" d={line(MessageCost::all)} />
-                    <path class="heartbeats" d={line(|cost| cost.heartbeats)} />
-                    <path class="tasks" d={line(|cost| cost.tasks)} />
-                    <path class="consensus" d={line(|cost| cost.consensus)} />
-                    <path class="here" d={format!("M{0} 0V{height}", decimal(across(workers), 1))} />
-                </svg>
-                <p class="soft">{ said }</p>
-            </figure>
+            <figure class="cost" data-testid="cost-curve" data-points={self.costs.len().to_string()}>{ drawing }<p class="soft">{ said }</p></figure>
         }
     }
 }
 
-/// Where a number of workers stands from the left, on a scale of powers.
-fn across(workers: u16) -> f64 {
-    let [least, most] = cost::WORKERS.map(f64::from);
-    let share = (f64::from(workers.max(1)) / least).ln() / (most / least).ln();
-    38.0 + share.clamp(0.0, 1.0) * (SHAPE.0 - 56.0)
-}
-
-/// Where a number of messages stands from the top, on a scale of powers.
-fn up(messages: f64) -> f64 {
-    SHAPE.1 - (messages.max(1.0).log10() / DECADES).min(1.0) * SHAPE.1
+fn power(workers: u16) -> f64 {
+    f64::from(workers.max(1)).log10()
 }
 
 #[cfg(test)]
@@ -175,11 +156,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_slider_goes_from_5_to_5_000_and_the_curve_with_it() {
+    fn the_slider_goes_from_5_to_5_000() {
         assert_eq!([SIZES[0], SIZES[SIZES.len() - 1]], cost::WORKERS);
         assert!(SIZES.is_sorted_by(|a, b| a < b));
-        assert_eq!((across(5), across(5_000)), (38.0, SHAPE.0 - 18.0));
-        assert!((across(158) - (across(5) + across(5_000)) / 2.0).abs() < 0.5);
-        assert_eq!((up(0.0), up(100_000.0), up(1e9)), (SHAPE.1, 0.0, 0.0));
     }
 }

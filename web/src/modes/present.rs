@@ -6,7 +6,7 @@
 use super::protocols::rings;
 use crate::browser;
 use crate::inspector::why;
-use crate::panels::gantt::{Gantt, PRESENTED};
+use crate::panels::gantt::Gantt;
 use crate::shell::topbar::title;
 use crate::shell::transport::{merged, sign};
 use crate::stage::caption::Caption;
@@ -35,6 +35,9 @@ use switchyard_picture::wording;
 use switchyard_picture::wording::story::{StageCaption, story, told, voters_for};
 use yew::{Callback, Html, html};
 
+/// The width for which the Gantt chart is drawn, in CSS pixels; it is enlarged to the screen's.
+const CHART_WIDTH: f64 = 640.0;
+
 /// Sizes that only this mode has: fetched when it begins.
 const SHEET: &str = include_str!("present/style.css");
 /// Marks that are nearer than this part of the course become one.
@@ -57,7 +60,7 @@ pub fn present(scene: &Scene, present: Present) -> Html {
                     if has_picture { { picture(scene) } } else if scene.frame.protocols.is_empty() { { yard(scene) } } else { { rings(scene) } }
                     if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW {
                         // Who runs when is what such a run is about.
-                        <div class="chart-wide" ~style={format!("zoom:{}", decimal(browser::width() / PRESENTED, 3))}><Gantt ..scene.clone() /></div>
+                        <div class="chart-wide" ~style={format!("zoom:{}", decimal(browser::width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>
                     }
                 </section>
             </main>

@@ -18,8 +18,8 @@ use crate::widgets::{notes, plot};
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::race::{Work, shortfalls};
+use switchyard_picture::chart::gantt::{Row, Window, rows};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::layout::gantt::Window;
 use switchyard_picture::race::{LEAST, LaneMoment, MOST};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
@@ -75,7 +75,8 @@ fn tab_button(scene: &Scene, shown: RaceTab, tab: RaceTab) -> Html {
 struct SharedAxes {
     window: Window,
     now: Time,
-    rows: bars::Rows,
+    lanes: usize,
+    rows: Vec<Row>,
     deepest: f64,
 }
 
@@ -87,7 +88,10 @@ impl SharedAxes {
         let window = Window::of(now, ticks::reach(known).min(frame.reach.max(known)), most);
         let waiting = lanes.iter().flat_map(|lane| &lane.view.metrics.series.waiting);
         let deepest = waiting.copied().fold(0.0, f32::max);
-        Self { window, now, rows: bars::Rows::of(lanes, window), deepest: deepest.into() }
+        let spans: Vec<_> = lanes.iter().flat_map(|lane| bars::running(lane, window)).collect();
+        let workers = lanes.iter().map(|lane| &lane.view.workers[..]).max_by_key(|workers| workers.len());
+        let rows = rows(workers.unwrap_or_default(), &spans.iter().collect::<Vec<_>>());
+        Self { window, now, lanes: lanes.len(), rows, deepest: deepest.into() }
     }
 }
 

@@ -1,37 +1,27 @@
-//! The Gantt chart: a row for each node, a bar for each stretch of running, the known future dimmed.
-//!
-//! Bars stand at shares of the chart's width, so that the chart has no size of its own. A long run shows a window of it
-//! that moves on in steps, never continuously.
-//!
-//! A node that runs several tasks at once has a lane for each; below them are lanes for the tasks that do I/O, lighter and
-//! with a dashed edge. What is beyond the lanes that a row has room for is drawn in the last.
-//!
-//! There are hundreds of bars, so each is one element, and a bar that leaves gives its element to one that comes: going
-//! somewhere else in a long run writes places, and makes and throws away little.
+//! The panel of the Gantt chart: the nodes' names, and the ways to choose a bar.
 //!
 //! All bars together are one stop of the tab key. Arrows go from bar to bar, along a row and to the rows beside it; Enter
 //! goes to the moment when the bar began.
 
-mod bars;
-
 use crate::browser;
 use crate::state::{Command, Scene, Selected, about, when};
 use crate::widgets::arrows::FocusMove;
-use crate::widgets::plot;
-use bars::{Bar, bars, drawn, names, subjects};
+use crate::widgets::drawing::drawing;
 use std::cmp::Reverse;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::view::{Span, TaskPhase};
-use switchyard_picture::layout::gantt::{Row, Window, rows, shown};
-use switchyard_picture::numbers::{decimal, stamp};
-use switchyard_picture::panel::Tab;
+use switchyard_diagram::svg::{self, Area};
+use switchyard_picture::chart::Scale;
+use switchyard_picture::chart::gantt::{self, Row, Window, lane_count, rows, shown};
+use switchyard_picture::frame::Frame;
+use switchyard_picture::numbers::stamp;
 use switchyard_picture::text::Text;
-use switchyard_picture::ticks;
 use web_sys::Element;
-use yew::virtual_dom::Key;
-use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetCast, classes, html};
+use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetCast, html};
 
+/// The height of the time axis.
+const AXIS: f64 = 20.0;
 /// Lanes share this height in pixels, and each gets at least and at most so much of it.
 const CHART: u32 = 176;
 const LANE: [u32; 2] = [9, 30];
@@ -115,13 +105,23 @@ impl Component for Gantt {
             return html! { <p class="soft empty">{ scene.translate(Text::NoSpans) }</p> };
         }
         let (window, shown) = shown(frame, spans);
-        let aimed = self.aimed(scene, &shown).map(|span| span.started);
-        let rows = rows(frame, &shown);
-        // Windows are stretches of the list of bars.
-        let first = shown.first().map_or(0, |first| spans.partition_point(|span| span.started < first.started));
-        let lanes: u32 = rows.iter().map(|row| row.lanes).sum();
-        let height = (CHART / lanes.max(1)).clamp(LANE[0], LANE[1]);
-        let drawn = drawn(frame, &window, first, &shown, &rows, height);
+        let rows = rows(&frame.view.workers, &shown);
+        let lanes = lane_count(&rows);
+        let height = (CHART / lanes).clamp(LANE[0], LANE[1]);
+        let all = f64::from(lanes * height);
+        // In percent of the width, and in pixels of the height.
+        let in_percent = chart(frame, &rows, window, Area::new(0.0, 0.0, 100.0, all));
+        let stop =
+            self.aimed(scene, &shown).and_then(|span| Some((span, in_percent.area(span, (Time::ZERO, Time::NEVER))?)));
+        let drawing = drawing(None, Some(all + AXIS), {
+            let (frame, rows, spans) =
+                (frame.clone(), rows.clone(), shown.iter().map(|span| **span).collect::<Vec<_>>());
+            move |pen, area| {
+                let caption = &|span: &Span| frame.task_name(span.task);
+                let chart = gantt::Gantt { caption, ..chart(&frame, &rows, window, Area { height: all, ..area }) };
+                chart.draw(pen, &frame, &spans.iter().collect::<Vec<_>>());
+            }
+        });
         html! {
             <div class="gantt" aria-label={scene.translate(Text::GanttHint)} role="group">
                 <div class="gantt-names">
@@ -132,19 +132,8 @@ impl Component for Gantt {
                     }) }
                 </div>
                 <div class="gantt-chart">
-                    <div class="gantt-plot">
-                        <svg width="100%" height={(lanes * height).to_string()}>
-                            { for grid(&window) }
-                            { hatch() }
-                            { for rows.iter().map(|row| line(row, height)) }
-                            { for rows.iter().flat_map(|row| downs(scene, &window, row, height)) }
-                            <g onclick={visit(scene)}>{ for bars(&drawn, shown.len()) }</g>
-                            <g aria-hidden="true">{ for names(frame, &drawn, width(scene)) }</g>
-                            { for aimed.and_then(|aimed| drawn.iter().find(|bar| bar.span.started == aimed)).map(|bar| self.stop(cx, bar)) }
-                        </svg>
-                        <span class="gantt-now" aria-hidden="true" data-from={window.from.0.to_string()} data-to={window.to.0.to_string()}></span>
-                    </div>
-                    { plot::axis(window.from, window.to, 8) }
+                    <div onclick={visit(scene)}>{ drawing }</div>
+                    { for stop.map(|(span, area)| self.stop(cx, span, area)) }
                 </div>
             </div>
         }
@@ -167,9 +156,8 @@ impl Gantt {
     }
 
     /// What stands over the bar that has the tab stop, with its name and the keys that lead away from it.
-    fn stop(&self, cx: &Context<Self>, bar: &Bar) -> Html {
+    fn stop(&self, cx: &Context<Self>, span: &Span, area: Area) -> Html {
         let scene = cx.props();
-        let span = bar.span;
         let (link, visit, started) = (cx.link().clone(), scene.on(Command::ExplainEvent(span.started)), span.started);
         let onfocus = link.callback(move |_| Msg::Hold(started));
         let onkeydown = move |event: KeyboardEvent| {
@@ -184,77 +172,33 @@ impl Gantt {
             event.prevent_default();
         };
         html! {
-            <g id={STOP} class="span span-stop" data-testid="span" data-about={subjects(span)} tabindex="0" role="button"
-                aria-label={label(scene, span)} onclick={scene.on(Command::ExplainEvent(span.started))} {onfocus} {onkeydown}>
-                { bar.rect(Key::from(STOP), None, [bar.left, bar.right]) }
-            </g>
+            <span id={STOP} class="span-stop" data-testid="span" data-about={subjects(span)} tabindex="0" role="button"
+                ~style={format!("left:{}%;width:{}%;top:{}px;height:{}px", svg::number(area.x), svg::number(area.width), area.y, area.height)}
+                aria-label={label(scene, span)} onclick={scene.on(Command::ExplainEvent(span.started))} {onfocus} {onkeydown} />
         }
     }
 }
 
-/// The width for which the chart is drawn while a run is presented, in CSS pixels; it is enlarged to the screen's.
-pub const PRESENTED: f64 = 640.0;
-
-/// About how wide the chart is, in CSS pixels, from the window alone: asking the element would make the browser lay out.
-fn width(scene: &Scene) -> f64 {
-    if scene.ui.present.is_some() {
-        return PRESENTED - 104.0;
-    }
-    // The inspector or an exercise beside it; the panel's padding and the names of the rows.
-    let side =
-        if browser::width() >= 1_024.0 && (scene.ui.embed.is_none() || scene.ui.task.is_some()) { 352.0 } else { 0.0 };
-    let split = match scene.ui.layout.beside(scene.ui.tab) {
-        Some(Tab::Gantt) => 1.0 - f64::from(scene.ui.layout.split) / 1_000.0,
-        Some(_) => f64::from(scene.ui.layout.split) / 1_000.0,
-        None => 1.0,
-    };
-    (browser::width() - side) * split - 104.0
-}
-
-fn grid(window: &Window) -> Vec<Html> {
-    let line = |at: Time| {
-        let x = format!("{}%", decimal(window.percent(at), 2));
-        html! { <line class="grid-line" x1={x.clone()} x2={x} y1="0" y2="100%" /> }
-    };
-    ticks::times(window.from, window.to, 8).into_iter().map(|(at, _)| line(at)).collect()
-}
-
-fn line(row: &Row, height: u32) -> Html {
-    let y = ((row.top + row.lanes) * height).to_string();
-    html! { <line class="row-line" x1="0" x2="100%" y1={y.clone()} y2={y} /> }
-}
-
-/// The pattern of a node that is down, as on its card.
-fn hatch() -> Html {
-    html! {
-        <defs>
-            <pattern id="hatch" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                <rect width="4" height="8" class="hatch" />
-            </pattern>
-        </defs>
+fn chart<'a>(frame: &Frame, rows: &'a [Row], window: Window, area: Area) -> gantt::Gantt<'a> {
+    gantt::Gantt {
+        scale: Scale::new(area, (window.from, window.to)),
+        rows,
+        now: frame.view.now,
+        known_until: frame.known_until,
+        caption: &|_| String::new(),
+        group: Some(|span| svg::Element::new("g").with("class", "span").with("data-about", subjects(span))),
     }
 }
 
-/// The stretches in which the row's node was down, as far as now.
-fn downs(scene: &Scene, window: &Window, row: &Row, height: u32) -> Vec<Html> {
-    let now = scene.frame.view.now;
-    let known = scene.frame.known_until;
-    let downs = scene.frame.timeline.downs(row.node).into_iter();
-    downs
-        .map(|(from, to)| {
-            let (left, right) = (window.percent(from), window.percent(to.unwrap_or(known)));
-            html! {
-                <rect class={classes!("down", (from >= now).then_some("future"))} fill="url(#hatch)" x={format!("{}%", decimal(left, 3))}
-                    width={format!("{}%", decimal((right - left).max(0.0), 3))} y={(row.top * height).to_string()} height={(row.lanes * height).to_string()} />
-            }
-        })
-        .collect()
+/// What a bar is about.
+fn subjects(span: &Span) -> String {
+    format!("task-{} event-{}", span.task.0, span.started.0)
 }
 
 /// Goes to the bar that is clicked.
 fn visit(scene: &Scene) -> Callback<MouseEvent> {
     when(&scene.emit, |event: MouseEvent| {
-        let words = event.target_dyn_into::<Element>()?.get_attribute("data-about")?;
+        let words = event.target_dyn_into::<Element>()?.closest(".span").ok()??.get_attribute("data-about")?;
         let started = words.split(' ').find_map(|word| word.strip_prefix("event-")?.parse().ok())?;
         Some(Command::ExplainEvent(Seq(started)))
     })
@@ -275,23 +219,6 @@ mod tests {
     use super::*;
     use switchyard::ids::NodeId;
     use switchyard::view::Outcome;
-    use switchyard_picture::layout::gantt::BARS;
-
-    #[test]
-    fn a_short_run_is_shown_whole() {
-        let window = Window::of(Time(3_000_000), Time(60_000_000), 100);
-        assert_eq!(window, Window { from: Time(0), to: Time(60_000_000) });
-        assert_eq!(window.percent(Time(15_000_000)), 25.0);
-        assert_eq!(window.percent(Time(90_000_000)), 100.0);
-    }
-
-    #[test]
-    fn a_long_run_is_shown_in_steps_around_now() {
-        let at = |now| Window::of(Time(now), Time(600_000_000), 10 * BARS);
-        assert_eq!(at(301_000_000), at(318_000_000));
-        assert!(at(301_000_000).from <= Time(301_000_000) && at(301_000_000).to > Time(301_000_000));
-        assert_eq!(at(0).from, Time(0));
-    }
 
     #[test]
     fn arrows_go_along_a_row_and_to_the_rows_beside_it() {

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::session::BranchId;
 use switchyard::view::{Health, Series, Summary};
-use switchyard_picture::layout::chart::metrics_charts;
+use switchyard_picture::chart::metrics::metrics_charts;
 use switchyard_picture::numbers::{decimal, percent, rate, seconds};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
@@ -90,7 +90,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
                 </p>
             }
             <div class="charts">
-                { for metrics_charts(series, reach).iter().map(|chart| plot(scene, chart)) }
+                { for metrics_charts(series, reach).map(|chart| plot(scene, chart, Some(view.now))) }
                 { bars::bars(scene, &metrics.series.latency.bars, &metrics.all.turnaround) }
                 { nodes(scene) }
             </div>

@@ -23,7 +23,7 @@ pub fn panel(scene: &Scene) -> Html {
             { for frame.view.control.iter().map(|node| lane(scene, node, reach)) }
             <div class="lane"><span></span>{ plot::axis(Time::ZERO, reach, 8) }</div>
             <div class="lane-now" ~style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
-                <span class="gantt-now" data-from="0" data-to={reach.0.to_string()}></span>
+                <span class="gantt-now" ~style={plot::left(frame.view.now.0 as f64 / reach.0.max(1) as f64 * 100.0)}></span>
             </div>
             <p class="soft">{ scene.words().translate(Text::TermsLegend) }</p>
         </div>

@@ -178,15 +178,6 @@ impl Painter {
         }
     }
 
-    /// Puts the chart's line where its bars end: it moves when they do, or there would be a gap between them.
-    pub fn mark_now(&self, document: &Document, now: Time) {
-        let Ok(lines) = document.query_selector_all(".gantt-now") else { return };
-        for line in (0..lines.length()).filter_map(|place| lines.get(place)?.dyn_into::<Element>().ok()) {
-            let share = share_within(&line, now);
-            slide(Some(line), share);
-        }
-    }
-
     fn paint_progress(&mut self, world: &World) {
         for run in &mut self.runs {
             let done = world.done(run.node, run.task).unwrap_or(1.0);
@@ -294,13 +285,6 @@ fn slide(marker: Option<Element>, share: f64) {
         write(&marker, "data-at", &left);
         let _ = marker.style().set_property("left", &left);
     }
-}
-
-/// The share of a chart's width at `now`, from what the chart says its ends stand for.
-fn share_within(line: &Element, now: Time) -> f64 {
-    let number = |name: &str| line.get_attribute(name).and_then(|text| text.parse::<u64>().ok()).unwrap_or(0);
-    let (from, to) = (number("data-from"), number("data-to"));
-    now.0.saturating_sub(from) as f64 / to.saturating_sub(from).max(1) as f64
 }
 
 /// Every client and worker on the stage, and where it stands.

@@ -1,9 +1,9 @@
 //! The picture of a scenario's subject on the stage. Yew makes its box; a [`PicturePainter`] draws into it for every animation frame.
 
-use super::mirror::{Mirrored, mirror};
 use super::rove;
 use crate::browser;
 use crate::state::{Command, Scene, Selected, Ui, about};
+use crate::widgets::mirror::{Mirrored, mirror};
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard_diagram::svg::{Colour, Element, FACE, SvgBuilder, number};
 use switchyard_picture::frame::Frame;

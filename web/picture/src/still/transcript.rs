@@ -1,9 +1,9 @@
 //! A figure's transcript: its text alternative.
 
 use super::{Kind, Request, charts, protocols, story};
+use crate::chart::gantt::shown;
 use crate::frame::Frame;
 use crate::layout::card::{CardSpace, WorkerModel};
-use crate::layout::gantt::shown;
 use crate::numbers::stamp;
 use crate::player::Player;
 use crate::subject::Picture;
@@ -35,7 +35,7 @@ pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events:
         Kind::Lanes => said.extend(latest(frame, lang)),
         Kind::Gantt => said.extend(bars(frame, lang)),
         Kind::Log => said.extend(logs(frame, lang)),
-        Kind::Charts => said.extend(charts::told(frame, lang)),
+        Kind::Charts => said.extend(charts::describe(frame, lang)),
         Kind::Storyboard => {
             for event in events {
                 player.session().borrow_mut().visit(*event);

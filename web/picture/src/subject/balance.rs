@@ -14,8 +14,8 @@ pub(super) mod knob;
 #[cfg(test)]
 mod tests;
 
-use super::parts::{GAP, card};
 use super::{Canvas, Picture};
+use crate::parts::{GAP, card};
 use recent::Recent;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 

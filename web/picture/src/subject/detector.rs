@@ -12,10 +12,10 @@ mod words;
 mod tests;
 
 use super::canvas::item;
-use super::parts::{GAP, card, figure, heading, label, small, width};
 use super::requests::setting::parameter;
 use super::{Canvas, Choice, Knob, Picture};
 use crate::numbers::{decimal, seconds, short};
+use crate::parts::{GAP, card, figure, heading, label, small, width};
 use crate::text::{Lang, Text, policy_name};
 use switchyard::scenario::Scenario;
 use switchyard::standby::{Standby, StandbyPolicy};

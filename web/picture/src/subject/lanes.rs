@@ -1,22 +1,22 @@
 //! Gantt charts that grow with the run: the bars so far, their times, and the last thing that happened to a task.
 //!
-//! Unlike [`crate::layout::gantt`], nothing here shows the known future.
+//! Unlike [`crate::chart::gantt`], nothing here shows the known future.
 
 use super::knob::{Choice, Knob};
-use super::parts::{heading, inside, label, small, width};
-use super::plot::Scale;
+use crate::chart::Scale;
+use crate::chart::bars::bar_area;
 use crate::frame::Frame;
 use crate::numbers::{length, short};
+use crate::parts::{heading, label, small, width};
 use crate::text::{Lang, Text, name_of_key, unfinished_sentence};
 use crate::ticks;
 use crate::wording::story::StageCaption;
-use std::fmt::Write as _;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::policy::Family;
 use switchyard::scenario::{Scenario, TaskSpec};
 use switchyard::trace::{Event, EventKind};
 use switchyard::view::{Outcome, Span};
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// How many bars and how many events are looked back over.
 const SPANS_REACH: usize = 5_000;
@@ -69,37 +69,8 @@ impl Past {
     /// Where a bar lies in a lane; `None` when it is before the axis.
     pub fn area(&self, scale: Scale, bar: &Span, lane: Area) -> Option<Area> {
         let end = bar.end.unwrap_or(self.now);
-        let x = scale.x(bar.start);
-        (end > scale.span.0).then(|| Area { x, width: scale.x(end) - x, ..lane })
+        (end > scale.span.0).then(|| bar_area(scale, lane, (bar.start, end)))
     }
-}
-
-/// Draws bars. Those too thin for a label become one path for each look, so that thousands cost few elements.
-#[derive(Default)]
-pub struct Bars(Vec<(Style, String)>);
-
-impl Bars {
-    pub fn add(&mut self, pen: &mut SvgBuilder, area: Area, look: Style) {
-        if area.width >= 8.0 {
-            return pen.rect(area.inset(0.6, 0.0), (area.height / 4.0).min(3.0), look);
-        }
-        let place = self.0.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
-            self.0.push((look, String::new()));
-            self.0.len() - 1
-        });
-        let wide = if area.width > 3.0 { area.width - 0.8 } else { area.width };
-        let [x, y, wide, high] = [area.x, area.y, wide, area.height].map(number);
-        let _ = write!(self.0[place].1, "M{x} {y}h{wide}v{high}H{x}z");
-    }
-
-    pub fn finish(self, pen: &mut SvgBuilder) {
-        self.0.iter().for_each(|(look, data)| pen.path(data, *look));
-    }
-}
-
-/// The first of the texts that fits on a bar, in the largest size that its height allows.
-pub fn caption_bar(pen: &mut SvgBuilder, area: Area, colour: Colour, texts: &[&str]) {
-    inside(pen, area, TextStyle::new((area.height - 3.0).clamp(11.0, 14.0), colour).bold(), texts);
 }
 
 /// Times in the 20 pixels below `y`: now first, then those of `times` that have room.
@@ -143,7 +114,7 @@ pub fn seconds(value: f64) -> String {
     time(Duration::from_secs_f64(value).unwrap_or_default())
 }
 
-/// A figure in one line of 18 pixels, where there is no room for [`super::parts::figure`].
+/// A figure in one line of 18 pixels, where there is no room for [`crate::parts::figure`].
 pub fn figure_line(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
     let kind = TextStyle::new(17.0, colour).bold();
     label(pen, (area.x, area.y + 14.0), heading(), area.width - width(kind, value) - 8.0, name);

@@ -13,8 +13,8 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
-use super::parts::GAP;
 use super::{Canvas, Picture};
+use crate::parts::GAP;
 use model::{Model, Topic};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 

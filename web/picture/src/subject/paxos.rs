@@ -11,9 +11,9 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-use super::parts::GAP;
 use super::{Canvas, Choice, Knob, Picture};
 use crate::numbers::length;
+use crate::parts::GAP;
 use crate::text::{Lang, Text};
 use decree::Decree;
 use switchyard::clock::{Duration, Time};

@@ -12,8 +12,8 @@ mod knob;
 #[cfg(test)]
 mod tests;
 
-use super::parts::GAP;
 use super::{Canvas, Picture};
+use crate::parts::GAP;
 use model::Model;
 use switchyard_diagram::svg::SvgBuilder;
 

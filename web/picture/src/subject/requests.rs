@@ -14,8 +14,8 @@ pub(super) mod setting;
 mod tests;
 
 use super::canvas::item;
-use super::parts::{GAP, heading, label, small, width};
 use super::{Canvas, Picture};
+use crate::parts::{GAP, heading, label, small, width};
 use crate::text::Text;
 use model::{Model, per_second};
 use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};

@@ -17,9 +17,9 @@ mod tests;
 
 use super::balance::knob::{balancer_param, balancers};
 use super::balance::recent::Recent;
-use super::parts::{GAP, card};
 use super::{Canvas, Choice, Knob, Picture, balance};
 use crate::frame::Frame;
+use crate::parts::{GAP, card};
 use crate::text::{Lang, Text};
 use owners::Owners;
 use std::rc::Rc;

@@ -7,7 +7,7 @@ use switchyard::clock::SECOND;
 use switchyard::guard::Circuit;
 use switchyard::ids::ClassId;
 use switchyard::view::{ClientFigures, ClientView, FailureCount, LayerFigures, Trend};
-use switchyard_picture::layout::chart::requests_chart;
+use switchyard_picture::chart::metrics::requests_chart;
 use switchyard_picture::numbers::{decimal, percent, seconds, short};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::incident::{circuit_text, failure_texts};
@@ -35,7 +35,7 @@ pub(super) fn overview(scene: &Scene, figures: &ClientFigures) -> Html {
         ("wasted", Text::Wasted, format!("{} %", percent(figures.wasted))),
         ("client-p99", Text::ClientP99, seconds(figures.latency.p99)),
     ];
-    html! { <div class="duo">{ bigs(scene, shown) }{ plot(scene, &requests_chart(&figures.trend, reach(scene))) }</div> }
+    html! { <div class="duo">{ bigs(scene, shown) }{ plot(scene, requests_chart(&figures.trend, reach(scene)), None) }</div> }
 }
 
 /// The amplification of each layer, where there are several.

@@ -6,7 +6,10 @@ use crate::widgets::plot::axis;
 use switchyard::clock::Time;
 use switchyard::ids::NodeId;
 use switchyard::view::{AlarmView, AvailabilityFigures, DetectorFigures, HealingFigures, SpareOption, Trend};
-use switchyard_picture::layout::chart::{BOX, path};
+use switchyard_diagram::svg::{Area, Style};
+use switchyard_picture::chart::Scale;
+use switchyard_picture::chart::line::Series;
+use switchyard_picture::chart::metrics::buckets;
 use switchyard_picture::numbers::{decimal, seconds, short};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
@@ -27,10 +30,10 @@ pub(super) fn detection(scene: &Scene, figures: &DetectorFigures) -> Html {
 /// A strip for each worker: as high as the suspicion, and marked where it was given up.
 pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     let reach = reach(scene);
-    let area = |line: &[f32], least: f32| {
-        let values: Vec<_> =
-            line.iter().map(|value| Some(if *value >= least { f64::from(*value) } else { 0.0 })).collect();
-        (!values.is_empty()).then(|| path(&values, 1.0, reach.0 as f64 / trend.width.0 as f64, BOX) + "V100H0Z")
+    let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, reach));
+    let area = |line: &[f32], min: f32| {
+        let values = line.iter().map(|value| if *value >= min { f64::from(*value) } else { 0.0 });
+        Series::stepped("", buckets(values, trend.width), Style::default()).area(scale)
     };
     let strip = |(node, line): (u16, &Vec<f32>)| {
         let name = scene.frame.node_name(NodeId(node));

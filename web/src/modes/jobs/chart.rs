@@ -1,25 +1,22 @@
 //! The Gantt chart of typed jobs: a row for each job with its waiting times, and all jobs in one strip.
-//!
-//! Bars have their places as parts of the width, so that a chart fits every column without being measured.
 
 use super::{figure, names, rule_of};
 use crate::state::Scene;
+use crate::widgets::drawing::drawing;
 use crate::widgets::glossary::term;
 use switchyard::clock::{Duration, Time};
 use switchyard::jobs::table::number;
 use switchyard::jobs::{Bar, Plan, Schedule, Times};
-use switchyard_picture::numbers::{decimal, short};
-use switchyard_picture::still::width_of;
+use switchyard_diagram::svg::{Area, Colour, Style, TextStyle};
+use switchyard_picture::chart::Scale;
+use switchyard_picture::chart::bars::{Bars, bar_area, caption_bar};
+use switchyard_picture::numbers::short;
+use switchyard_picture::parts::{inside, small};
 use switchyard_picture::text::Text;
-use switchyard_picture::ticks;
-use yew::{AttrValue, Html, classes, html};
-
-/// The narrowest chart that a page has room for, in pixels: texts that fit there fit everywhere.
-const NARROWEST: f64 = 300.0;
-/// How many colours there are.
-const COLOURS: usize = 8;
+use yew::{Html, classes, html};
 
 /// The axis that all charts share.
+#[derive(Clone, Copy)]
 pub(super) struct Axis {
     end: Time,
 }
@@ -29,35 +26,21 @@ impl Axis {
         Self { end: end.max(Time(1)) }
     }
 
-    fn part(&self, time: u64) -> f64 {
-        time as f64 / self.end.0 as f64 * 100.0
+    fn scale(self, area: Area) -> Scale {
+        Scale::new(area, (Time::ZERO, self.end))
     }
 
-    fn ticks(&self) -> impl Iterator<Item = (Time, String)> {
-        ticks::times(Time::ZERO, self.end, 8).into_iter().map(|(at, _)| (at, number(at.0)))
+    fn ticks(self, area: Area) -> Vec<(Time, String)> {
+        switchyard_picture::ticks::times(Time::ZERO, self.end, (area.width / 40.0).clamp(2.0, 8.0) as u64)
     }
-}
 
-fn percent(part: f64) -> AttrValue {
-    format!("{}%", decimal(part, 3)).into()
-}
-
-/// The colour of the job in this row of the table.
-fn colour(row: usize) -> String {
-    format!("c-{}", row % COLOURS)
-}
-
-/// A bar with its text, where that fits.
-fn bar(axis: &Axis, bar: &Bar, row: usize, text: &str, [top, height]: [f64; 2]) -> Html {
-    let (x, width) = (axis.part(bar.start.0), axis.part(bar.end.since(bar.start).0));
-    let fits = width_of(text, 12.0) + 6.0 < width / 100.0 * NARROWEST;
-    html! {
-        <g class={colour(row)}>
-            <rect class="job" x={percent(x)} width={percent(width)} y={top.to_string()} height={height.to_string()} rx="3" />
-            if fits {
-                <text class="on" x={percent(x + width / 2.0)} y={(top + height / 2.0 + 4.0).to_string()}>{ text.to_owned() }</text>
+    /// The times above the charts.
+    fn labels(self) -> Html {
+        drawing(None, Some(18.0), move |pen, area| {
+            for (at, _) in self.ticks(area) {
+                pen.text(self.scale(area).x(at), 13.0, small().middle(), &number(at.0));
             }
-        </g>
+        })
     }
 }
 
@@ -74,13 +57,7 @@ pub(super) fn head(scene: &Scene, axis: Option<&Axis>) -> Html {
         <colgroup><col class="jobs-name" /><col /><col class="jobs-end" /><col class="jobs-time" /><col class="jobs-time" /><col class="jobs-time" /></colgroup>
         <thead class={classes!(axis.is_none().then_some("jobs-quiet"))}><tr>
             <th scope="col"><span class="unseen">{ scene.translate(Text::JobsJob) }</span></th>
-            <td class="jobs-axis">
-                if let Some(axis) = axis {
-                    <svg width="100%" height="18" aria-hidden="true">
-                        { for axis.ticks().map(|(at, label)| html! { <text x={percent(axis.part(at.0))} y="13">{ label }</text> }) }
-                    </svg>
-                }
-            </td>
+            <td class="jobs-axis">{ for axis.map(|axis| axis.labels()) }</td>
             <th scope="col" class="figure">{ scene.translate(Text::JobsEnd) }</th>
             { figure(Text::JobsWaiting, Text::JobsWaitingIs) }
             { figure(Text::JobsTurnaround, Text::JobsTurnaroundIs) }
@@ -150,53 +127,45 @@ fn sum(schedule: &Schedule) -> String {
 }
 
 /// When one job arrived, waited and ran.
-fn bars(scene: &Scene, plan: &Plan, places: &[usize], schedule: &Schedule, axis: &Axis, place: usize) -> Html {
-    let job = &plan.jobs[place];
-    let own: Vec<_> = schedule.bars.iter().filter(|bar| bar.job == place).collect();
-    // It waits from its arrival to its first bar, and from each bar to the next.
-    let ends = std::iter::once(job.arrival).chain(own.iter().map(|bar| bar.end));
-    let waits = ends.zip(&own).map(|(from, bar)| (from, bar.start)).filter(|(from, to)| to > from);
-    let row = places[place];
-    let wait = |(from, to): (Time, Time)| {
-        let (x, width) = (axis.part(from.0), axis.part(to.since(from).0));
-        let text = scene.fill(Text::JobsWaits, &[&number(to.since(from).0)]);
-        let fits = width_of(&text, 11.0) + 6.0 < width / 100.0 * NARROWEST;
-        html! {
-            <>
-                <rect class="wait" x={percent(x)} width={percent(width)} y="17" height="7" />
-                if fits { <text class="said" x={percent(x + width / 2.0)} y="13">{ text }</text> }
-            </>
+fn bars(scene: &Scene, plan: &Plan, places: &[usize], schedule: &Schedule, axis: &Axis, index: usize) -> Html {
+    let (arrival, colour, axis, lang) =
+        (plan.jobs[index].arrival, Colour::class(places[index] as u16), *axis, scene.ui.lang);
+    let runs: Vec<_> = schedule.bars.iter().filter(|bar| bar.job == index).map(|bar| (bar.start, bar.end)).collect();
+    drawing(None, Some(40.0), move |pen, area| {
+        let (scale, mut bars, mut idle_from) = (axis.scale(area), Bars::default(), arrival);
+        axis.ticks(area).into_iter().for_each(|(at, _)| scale.rule(pen, at, Style::line(Colour::Line, 1.0)));
+        for &(start, end) in &runs {
+            let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
+            if wait.width > 0.0 {
+                let text = lang.fill(Text::JobsWaits, &[&number(start.since(idle_from).0)]);
+                pen.rect(wait, 0.0, Style::fill(colour).thin(0.28));
+                inside(pen, Area { y: 2.0, height: 14.0, ..wait }, TextStyle::new(11.0, Colour::Text), &[&text]);
+            }
+            let run = bar_area(scale, area.inset(0.0, 6.0), (start, end));
+            bars.add(pen, run, Style::fill(colour));
+            caption_bar(pen, run, Colour::OnClass, &[&number(end.since(start).0)]);
+            idle_from = end;
         }
-    };
-    html! {
-        <svg width="100%" height="40" aria-hidden="true">
-            { for axis.ticks().map(|(at, _)| html! { <line x1={percent(axis.part(at.0))} x2={percent(axis.part(at.0))} y1="0" y2="40" /> }) }
-            <g class={colour(row)}>{ for waits.map(wait) }</g>
-            { for own.iter().map(|one| bar(axis, one, row, &number(one.end.since(one.start).0), [6.0, 28.0])) }
-            <line class="arrival" x1={percent(axis.part(job.arrival.0))} x2={percent(axis.part(job.arrival.0))} y1="8" y2="32" />
-        </svg>
-    }
+        bars.finish(pen);
+        axis.scale(area.inset(0.0, 8.0)).rule(pen, arrival, Style::line(Colour::Text, 2.0));
+    })
 }
 
 /// All jobs in one strip, with the times at which bars begin and end.
 pub(super) fn strip(plan: &Plan, places: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
-    html! {
-        <svg width="100%" height="42" aria-hidden="true">
-            { for schedule.bars.iter().map(|one| bar(axis, one, places[one.job], &plan.jobs[one.job].name, [0.0, 28.0])) }
-            { for boundaries(&schedule.bars, axis).map(|(x, time)| html! { <text class="time" x={percent(x)} y="40">{ time }</text> }) }
-        </svg>
-    }
-}
-
-/// The places and times of the bars' boundaries, without those that would run into the one before.
-fn boundaries(bars: &[Bar], axis: &Axis) -> impl Iterator<Item = (f64, String)> {
-    let mut free = f64::MIN;
-    bars.iter().flat_map(|bar| [bar.start, bar.end]).filter_map(move |at| {
-        let (x, time) = (axis.part(at.0), number(at.0));
-        let half = (width_of(&time, 10.0) + 3.0) / NARROWEST * 50.0;
-        (x - half >= free).then(|| {
-            free = x + half;
-            (x, time)
-        })
+    let run =
+        |bar: &Bar| ((bar.start, bar.end), Colour::class(places[bar.job] as u16), plan.jobs[bar.job].name.clone());
+    let (runs, axis) = (schedule.bars.iter().map(run).collect::<Vec<_>>(), *axis);
+    drawing(None, Some(46.0), move |pen, area| {
+        let (scale, mut bars) = (axis.scale(Area { height: 26.0, ..area }), Bars::default());
+        for (times, colour, name) in &runs {
+            let run = bar_area(scale, scale.area, *times);
+            bars.add(pen, run, Style::fill(*colour));
+            caption_bar(pen, run, Colour::OnClass, &[name]);
+        }
+        bars.finish(pen);
+        let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();
+        times.dedup_by(|next, kept| scale.x(*next) - scale.x(*kept) < 4.0);
+        scale.axis(pen, &times.into_iter().map(|at| (at, number(at.0))).collect::<Vec<_>>());
     })
 }

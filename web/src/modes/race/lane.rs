@@ -108,8 +108,7 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &Sha
     };
     html! {
         <div class="racer-chart" role="img" aria-label={label} {onclick}>
-            { bars::bars(lane, course) }
-            { bars::queue(lane, course) }
+            { bars::chart(lane, course) }
             if let Some(parted) = lane.parted.filter(|parted| parted.at >= course.window.from) {
                 <span class="parted-line" ~style={at(parted.at)} aria-hidden="true"></span>
             }

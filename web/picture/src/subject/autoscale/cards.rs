@@ -2,8 +2,8 @@
 
 use super::model::{Model, Scaler, colour, seconds_of};
 use crate::numbers::{decimal, short};
+use crate::parts::{GAP, arrow, card, heading, inside, label, small, width};
 use crate::subject::canvas::item;
-use crate::subject::parts::{GAP, arrow, card, heading, inside, label, small, width};
 use crate::text::{Lang, Text};
 use switchyard::scenario::ScaleMetric;
 use switchyard::script::Role;

@@ -1,9 +1,9 @@
 //! Load and containers over time, or nodes and their price; and the bill.
 
 use super::model::Model;
+use crate::chart::line::{LineChart, Series};
 use crate::numbers::{seconds, short};
-use crate::subject::parts::{GAP, card, figure};
-use crate::subject::plot::{Line, Plot, Scale};
+use crate::parts::{GAP, card, figure};
 use crate::text::Text;
 use switchyard::clock::Time;
 use switchyard::view::ElasticView;
@@ -30,25 +30,17 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Ar
     };
     let inner = card(pen, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
     let named = if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
-    let lines: Vec<_> = (named.iter())
-        .map(|(name, points, look)| Line {
-            name: lang.translate(*name),
-            points,
-            look: *look,
-            is_stepped: *name != Text::AutoscaleLoadLine,
-        })
-        .collect();
-    let most = named.iter().flat_map(|(_, points, _)| points).map(|(_, value)| *value).fold(1.0, f64::max);
+    let max = named.iter().flat_map(|(_, points, _)| points).map(|(_, value)| *value).fold(1.0, f64::max);
+    let line = |(name, points, style)| Series {
+        is_stepped: name != Text::AutoscaleLoadLine,
+        fill: (name == Text::ChartReady).then(|| Style::fill(Colour::Class0).thin(0.1)),
+        ..Series::new(lang.translate(name), points, style)
+    };
+    let lines: Vec<_> = named.into_iter().map(line).collect();
     // An even number just above the peak: a round one would leave half of the chart empty.
-    let top = Some((most * 0.53).ceil() * 2.0);
-    let plot =
-        Plot { title: &title, lines: &lines, span: (Time::ZERO, model.horizon()), top, format: |it| short(it, 1) };
-    let scale = plot.draw(pen, inner);
-    if model.scaler.is_some() {
-        shade(pen, scale, &named[1].1);
-    }
-    let x = scale.x(model.frame.view.now);
-    pen.line([x, scale.area.y, x, scale.area.bottom()], Style::line(Colour::Strong, 1.0));
+    let top = (max * 0.53).ceil() * 2.0;
+    let scale = LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| short(it, 1)).draw(pen, inner);
+    scale.rule(pen, model.frame.view.now, Style::line(Colour::Strong, 1.0));
 }
 
 /// A line of the trend, with its value now.
@@ -84,18 +76,6 @@ fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
         (Text::AutoscaleNodesLine, nodes, Style::line(Colour::Class0, 1.5).dash("5 3")),
         (Text::AutoscalePriceLine, price, Style::line(Colour::Class1, 2.5)),
     ]
-}
-
-/// The area below a line of steps.
-fn shade(pen: &mut SvgBuilder, scale: Scale, points: &[(Time, f64)]) {
-    let (mut outline, mut y) = (Vec::new(), scale.y(0.0));
-    for (at, value) in points {
-        outline.push((scale.x(*at), y));
-        y = scale.y(*value);
-        outline.push((scale.x(*at), y));
-    }
-    outline.extend(points.last().map(|(at, _)| (scale.x(*at), scale.y(0.0))));
-    pen.polyline(&outline, Style::fill(Colour::Class0).thin(0.1));
 }
 
 fn draw_bill(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {

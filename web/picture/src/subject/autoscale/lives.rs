@@ -1,8 +1,8 @@
 //! The lives of containers over time, from the trace: versions that take over from each other, and back-offs that double.
 
 use super::model::{Model, colour, seconds_of};
-use crate::subject::parts::{GAP, card, heading, inside, label, small, width};
-use crate::subject::plot::Scale;
+use crate::chart::Scale;
+use crate::parts::{GAP, card, heading, inside, label, small, width};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ContainerId, Seq, ServiceId};
@@ -135,9 +135,9 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let each = (inner.height - 40.0) / lives.lanes.len().max(1) as f64;
     let left = if model.frame.view.services.len() > 1 && each >= 12.0 { 56.0 } else { 0.0 };
     let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
-    let scale = Scale { area: plot, span: (lives.from, model.horizon()), top: 1.0 };
+    let scale = Scale::new(plot, (lives.from, model.horizon()));
     pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Style::line(Colour::Strong, 1.0));
-    scale.time_axis(pen);
+    scale.round_axis(pen);
     for (place, lane) in lives.lanes.iter().enumerate().filter(|_| left > 0.0) {
         let y = plot.y + each * (place as f64 + 0.5) + 4.0;
         label(pen, (inner.x, y), small(), left - 4.0, &model.frame.service_name(lane.service));

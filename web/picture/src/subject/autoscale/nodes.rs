@@ -3,8 +3,8 @@
 //! The groups flow in lines, with the largest tiles that fit. Where none fit, all containers are one group.
 
 use super::model::{Model, colour};
+use crate::parts::{inside, label, not_yet, small, width};
 use crate::subject::canvas::{ClickAction, item, touchable};
-use crate::subject::parts::{inside, label, not_yet, small, width};
 use crate::text::Text;
 use crate::wording::container::status_text;
 use switchyard::ids::NodeId;

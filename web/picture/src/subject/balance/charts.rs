@@ -3,12 +3,12 @@
 use super::columns::chosen;
 use super::reason::{arm_of, arms};
 use super::recent::{PICKS, Pick, Recent};
+use crate::chart::line::{LineChart, Series};
 use crate::frame::Frame;
 use crate::numbers::{percent, seconds, short};
+use crate::parts::{heading, label, name, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
-use crate::subject::parts::{heading, label, name, small, width};
-use crate::subject::plot::{Line, Plot};
 use crate::text::Text;
 use switchyard::balance::Balance;
 use switchyard::clock::Time;
@@ -158,7 +158,7 @@ fn waiting(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let points: Vec<_> = (0..).zip(&series.waiting).map(|(n, it)| (Time(n * series.width.0), f64::from(*it))).collect();
     let end = if view.until == Time::NEVER { crate::ticks::reach(view.now) } else { view.until };
     let top = crate::ticks::top(points.iter().map(|point| point.1).fold(2.0, f64::max));
-    let lines = [Line { name: "", points: &points, look: Style::line(Colour::Class0, 1.5), is_stepped: false }];
+    let lines = [Series::new("", points, Style::line(Colour::Class0, 1.5))];
     let title = canvas.translate(Text::BalanceWaiting);
-    Plot { title, lines: &lines, span: (Time::ZERO, end), top: Some(top), format: |it| short(it, 1) }.draw(pen, area);
+    LineChart::new(title, &lines, (Time::ZERO, end), top, |it| short(it, 1)).draw(pen, area);
 }

@@ -3,9 +3,9 @@
 use super::reason::{Reason, balancer_name};
 use super::recent::Recent;
 use crate::numbers::rate;
+use crate::parts::{arrow, heading, label, name, not_yet, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
-use crate::subject::parts::{arrow, heading, label, name, not_yet, small, width};
 use crate::text::{Text, policy_name};
 use switchyard::balance::Balance;
 use switchyard::policy::Family as _;

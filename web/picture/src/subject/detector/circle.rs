@@ -4,8 +4,8 @@
 use super::lanes::{ALIVE, StateStyle};
 use super::traffic::{self, Member, Message};
 use super::watch::{Method, Watch, is_down};
+use crate::parts::{inside, label, small, width};
 use crate::subject::canvas::{item, touchable};
-use crate::subject::parts::{inside, label, small, width};
 use crate::subject::past;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;

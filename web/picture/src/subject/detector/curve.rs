@@ -3,11 +3,11 @@
 use super::circle::heart;
 use super::watch::Watch;
 use super::{lanes, titled};
+use crate::chart::Scale;
 use crate::numbers::{seconds, short};
+use crate::parts::{small, width};
 use crate::subject::Canvas;
-use crate::subject::parts::{small, width};
 use crate::subject::past;
-use crate::subject::plot::Scale;
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -33,7 +33,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area) {
     let from = watch.before(end, 14).min(watch.before(heard, 4));
     let left = width(small(), &threshold) + 8.0;
     let inner = Area::new(room.x + left, room.y + 16.0, room.width - left, (room.height - 54.0).max(10.0));
-    let scale = Scale { area: inner, span: (from, end.max(from + watch.periods(14))), top: TOP };
+    let scale = Scale { area: inner, span: (from, end.max(from + watch.periods(14))), range: (0.0, TOP) };
     let y = scale.y(1.0);
     pen.line([inner.x, inner.bottom(), inner.right(), inner.bottom()], Style::line(Colour::Line, 1.0));
     pen.text(inner.x - 6.0, inner.bottom() + 3.0, small().end(), "0");
@@ -70,7 +70,7 @@ fn beats(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, heard: Vec<Time>,
     for at in missed.take_while(|at| *at + Duration(watch.period.0 / 2) < now && *at < scale.span.1) {
         heart(pen, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
     }
-    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.time_axis(pen);
+    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.round_axis(pen);
 }
 
 /// The curve within the scale: it runs along the top while it is above.

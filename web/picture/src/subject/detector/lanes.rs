@@ -2,12 +2,12 @@
 
 use super::titled;
 use super::watch::{Method, Watch};
+use crate::chart::Scale;
 use crate::numbers::length;
+use crate::parts::{heading, label, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
-use crate::subject::parts::{heading, label, small, width};
 use crate::subject::past;
-use crate::subject::plot::Scale;
 use crate::text::Text;
 use switchyard::clock::Time;
 use switchyard::detect::swim::Status;
@@ -75,7 +75,7 @@ pub fn draw(
     let (bold, height) = (TextStyle::new(12.0, Colour::Text).bold(), (area.height - 20.0).max(12.0));
     let lanes = &lanes[..lanes.len().min((height / 11.5) as usize)];
     let left = lanes.iter().map(|lane| width(bold, &lane.name)).fold(0.0, f64::max).min(80.0) + 8.0;
-    let scale = Scale { area: Area::new(area.x + left, area.y, area.width - left, height), span, top: 1.0 };
+    let scale = Scale::new(Area::new(area.x + left, area.y, area.width - left, height), span);
     for (place, lane) in lanes.iter().enumerate() {
         let row = scale.area.cell(place, [1, lanes.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
@@ -172,7 +172,7 @@ pub fn opinions(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area
     let room = titled(pen, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + watch.periods(14)));
     let scale = draw(pen, canvas, ("opinions", &lanes), span, room.split_top(16.0, 0.0).1);
-    scale.time_axis(pen);
+    scale.round_axis(pen);
     marks(pen, canvas, watch, scale);
 }
 
@@ -201,5 +201,5 @@ pub fn verdicts(pen: &mut SvgBuilder, canvas: &Canvas, watch: &Watch, area: Area
     let room = keyed(pen, canvas, canvas.translate(Text::DetectorVerdicts), &[UNDETECTED, DEAD, FALSE_ALARM], area);
     let span =
         (start, if start > Time::ZERO || frame.view.until == Time::NEVER { frame.view.now } else { frame.view.until });
-    draw(pen, canvas, ("verdicts", &lanes), span, room).time_axis(pen);
+    draw(pen, canvas, ("verdicts", &lanes), span, room).round_axis(pen);
 }

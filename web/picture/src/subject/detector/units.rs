@@ -2,12 +2,12 @@
 
 use super::lanes::{self, Lane, StateStyle};
 use super::titled;
+use crate::chart::Scale;
 use crate::frame::Frame;
 use crate::numbers::short;
+use crate::parts::{inside, label, name, small, width};
 use crate::subject::canvas::{item, touchable};
-use crate::subject::parts::{inside, label, name, small, width};
 use crate::subject::past;
-use crate::subject::plot::Scale;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::clock::{SECOND, Time};
@@ -192,7 +192,7 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let room =
         lanes::keyed(pen, canvas, canvas.translate(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);
     let scale = lanes::draw(pen, canvas, ("history", &lanes), span, room);
-    if span.1.since(span.0).0 < 3 * DAY { scale.time_axis(pen) } else { day_axis(pen, canvas, scale) }
+    if span.1.since(span.0).0 < 3 * DAY { scale.round_axis(pen) } else { day_axis(pen, canvas, scale) }
 }
 
 fn day_axis(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {

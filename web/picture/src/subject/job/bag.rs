@@ -2,9 +2,9 @@
 
 use super::model::Model;
 use super::tile::{State, titled};
+use crate::parts::{inside, small};
 use crate::subject::canvas::{ClickAction, item, touchable};
 use crate::subject::lanes::{listed, time};
-use crate::subject::parts::{inside, small};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::TaskId;

@@ -3,11 +3,12 @@
 use super::model::{Model, Runner, Shape};
 use super::race;
 use super::tile::stage_colour;
+use crate::chart::Scale;
+use crate::chart::bars::{Bars, caption_bar};
 use crate::numbers::short;
+use crate::parts::{card, figure, heading, inside, label, small, width};
 use crate::subject::canvas::{Canvas, item};
-use crate::subject::lanes::{Bars, Past, caption_bar, figure_line, round_times, seconds, time, time_labels};
-use crate::subject::parts::{card, figure, heading, inside, label, small, width};
-use crate::subject::plot::Scale;
+use crate::subject::lanes::{Past, figure_line, round_times, seconds, time, time_labels};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
@@ -35,7 +36,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let left = names.iter().map(|name| width(heading(), name) + 8.0).fold(least, f64::max).min(0.32 * body.width);
     label(pen, (body.x, body.bottom() + 16.0), small(), left - 10.0, &more);
     let past = Past::of(canvas.frame, shown.len(), BARS_MAX);
-    let scale = Scale { area: body.split_left(left, 0.0).1, span: past.window(canvas.frame, horizon(model)), top: 1.0 };
+    let scale = Scale::new(body.split_left(left, 0.0).1, past.window(canvas.frame, horizon(model)));
     let lane = |node: usize, lane: usize| {
         let y = body.y + pitch * (tops[node] + lane).min(tops[node + 1] - 1) as f64;
         Area { y, height: pitch, ..scale.area }.inset(0.0, (0.07 * pitch).max((pitch - 44.0) / 2.0))

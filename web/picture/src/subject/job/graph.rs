@@ -2,10 +2,11 @@
 
 use super::model::{Model, Vertex};
 use super::tile::{State, titled};
+use crate::chart::bars::caption_bar;
 use crate::layout::layers::{Item, Layers, Sizes};
+use crate::parts::inside;
 use crate::subject::canvas::{ClickAction, item, touchable};
-use crate::subject::lanes::{caption_bar, time};
-use crate::subject::parts::inside;
+use crate::subject::lanes::time;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 

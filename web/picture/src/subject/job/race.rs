@@ -2,10 +2,10 @@
 
 use super::model::{Model, Race, Runner};
 use super::tile::meter;
+use crate::chart::bars::caption_bar;
 use crate::numbers::percent;
+use crate::parts::{heading, label};
 use crate::subject::canvas::item;
-use crate::subject::lanes::caption_bar;
-use crate::subject::parts::{heading, label};
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 

@@ -2,9 +2,9 @@
 
 use super::model::Model;
 use super::tile::{State, meter, stage_colour, titled};
+use crate::parts::{heading, inside, label, name, small, width};
 use crate::subject::canvas::{ClickAction, item, touchable};
 use crate::subject::lanes::brief;
-use crate::subject::parts::{heading, inside, label, name, small, width};
 use crate::text::{Text, class_name};
 use switchyard::view::{BatchJobView, BatchStageView, BatchStatus, BatchView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};

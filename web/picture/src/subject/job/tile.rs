@@ -1,6 +1,6 @@
 //! A task as a tile, the same in graphs, stages and bags.
 
-use crate::subject::parts::{heading, label, small, width};
+use crate::parts::{heading, label, small, width};
 use crate::text::Text;
 use switchyard::ids::ClassId;
 use switchyard::view::TaskStatus;

@@ -2,7 +2,7 @@
 
 use super::grid::Table;
 use super::model::Row;
-use crate::subject::parts::{inside, not_yet, small};
+use crate::parts::{inside, not_yet, small};
 use crate::text::Text;
 use switchyard::consensus::{Index, Term};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};

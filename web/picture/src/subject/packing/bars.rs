@@ -2,8 +2,8 @@
 
 use super::model::{Model, SLACK, Topic, job_colour, tenant_colour};
 use crate::numbers::{percent, seconds, short};
+use crate::parts::{card, figure, heading, label, small, width};
 use crate::subject::canvas::item;
-use crate::subject::parts::{card, figure, heading, label, small, width};
 use crate::text::{Lang, Text};
 use switchyard::view::{BatchJobView, BatchQueueView, BatchStatus, ClassView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};

@@ -5,8 +5,8 @@
 
 use super::model::{Model, SLACK, fits, job_colour};
 use crate::numbers::{percent, short};
+use crate::parts::{heading, inside, label, not_yet, small, width};
 use crate::subject::canvas::{ClickAction, item, touchable};
-use crate::subject::parts::{heading, inside, label, not_yet, small, width};
 use crate::text::Text;
 use switchyard::view::{Health, TaskView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};

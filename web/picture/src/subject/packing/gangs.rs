@@ -3,9 +3,9 @@
 use super::model::{Model, job_colour};
 use super::{bars, bins};
 use crate::numbers::short;
+use crate::parts::{GAP, arrow, inside, label, name, pill, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
-use crate::subject::parts::{GAP, arrow, inside, label, name, pill, small, width};
 use crate::text::Text;
 use switchyard::order::Sort as _;
 use switchyard::scenario::BatchJob;

@@ -4,10 +4,10 @@
 //! several pieces. A reservation takes those of any node.
 
 use super::model::{Model, SLACK};
+use crate::chart::Scale;
 use crate::frame::Side;
 use crate::numbers::short;
-use crate::subject::parts::{card, heading, inside, label, small, width};
-use crate::subject::plot::Scale;
+use crate::parts::{card, heading, inside, label, small, width};
 use crate::text::Text;
 use crate::ticks;
 use switchyard::clock::{Duration, Time};
@@ -46,9 +46,9 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     let left = 6.0 + if workers.len() == 1 { width(small(), &short(top, 1)) } else { widest };
     let above = if model.is_planned() { 36.0 } else { 22.0 };
     let plot = Area::new(inner.x + left, inner.y + above, inner.width - left, inner.height - above - 19.0);
-    let scale = Scale { area: plot, span: span(model, &bars, plot.width), top: top.max(SLACK) };
+    let scale = Scale { area: plot, span: span(model, &bars, plot.width), range: (0.0, top.max(SLACK)) };
     draw_axes(pen, model, scale, left);
-    scale.time_axis(pen);
+    scale.round_axis(pen);
     let visible: Vec<_> = bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
     let pieces = visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
     pieces.rev().take(PIECES).for_each(|(bar, piece)| draw_piece(pen, model, scale, bar, piece));

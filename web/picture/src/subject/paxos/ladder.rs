@@ -3,8 +3,8 @@
 use super::decree::{Attempt, Decree};
 use super::nodes::{FIELDS, colour};
 use super::words;
+use crate::parts::{GAP, card, heading, inside, label, not_yet, small, width};
 use crate::subject::canvas::{item, touchable};
-use crate::subject::parts::{GAP, card, heading, inside, label, not_yet, small, width};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};

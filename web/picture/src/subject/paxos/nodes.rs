@@ -3,8 +3,8 @@
 use super::decree::{Attempt, Decree};
 use super::words;
 use crate::numbers::length;
+use crate::parts::{heading, inside, label, name, not_yet, small, width};
 use crate::subject::canvas::{item, touchable};
-use crate::subject::parts::{heading, inside, label, name, not_yet, small, width};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::consensus::Role;

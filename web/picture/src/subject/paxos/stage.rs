@@ -3,8 +3,8 @@
 use super::decree::{Attempt, Decree};
 use super::nodes::{self, colour};
 use super::words;
+use crate::parts::{heading, inside, label, small, width};
 use crate::subject::Canvas;
-use crate::subject::parts::{heading, inside, label, small, width};
 use crate::text::Text;
 use switchyard::ids::ReplicaId;
 use switchyard::trace::{MessageKind, Site};

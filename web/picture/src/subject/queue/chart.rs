@@ -2,11 +2,13 @@
 
 use super::model::Model;
 use super::score::{self, Row};
+use crate::chart::Scale;
+use crate::chart::bars::{Bars, caption_bar};
+use crate::chart::line::{LineChart, Series};
 use crate::numbers::short;
+use crate::parts::{card, figure, heading, label, not_yet, small, width};
 use crate::subject::canvas::{Canvas, item};
-use crate::subject::lanes::{Bars, caption_bar, figure_line, round_times, time, time_labels};
-use crate::subject::parts::{card, figure, heading, label, not_yet, small, width};
-use crate::subject::plot::{Line, Plot, Scale};
+use crate::subject::lanes::{figure_line, round_times, time, time_labels};
 use crate::text::Text;
 use crate::ticks;
 use std::fmt::Write as _;
@@ -38,7 +40,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         230.0
     };
     let strip = Area::new(inner.x + names, inner.y, inner.width - names - side - 8.0, high);
-    let scale = Scale { area: strip, span: window(model, strip.width), top: 1.0 };
+    let scale = Scale::new(strip, window(model, strip.width));
     pen.text(inner.x, strip.middle().1 + 5.0, TextStyle::new(13.0, Colour::Text).bold(), "CPU");
     processor(pen, model, scale);
     let now = Style::line(Colour::Accent, 1.5);
@@ -100,12 +102,12 @@ fn with_footer(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: A
         let (view, series) = (&canvas.frame.view, &canvas.frame.view.metrics.series);
         let point = |(place, mean): (usize, &f32)| (Time(place as u64 * series.width.0), f64::from(*mean));
         let points: Vec<_> = series.waiting.iter().enumerate().map(point).collect();
-        let lines = [Line { name: "", points: &points, look: Style::line(Colour::Accent, 1.5), is_stepped: false }];
         let span = (Time::ZERO, if view.until == Time::NEVER { ticks::reach(view.now) } else { view.until });
-        let top = Some(ticks::top(points.iter().map(|(_, mean)| *mean).fold(2.0, f64::max)));
+        let top = ticks::top(points.iter().map(|(_, mean)| *mean).fold(2.0, f64::max));
+        let lines = [Series::new("", points, Style::line(Colour::Accent, 1.5))];
         let (above, below) = area.split_top(rows_need.max(0.25 * area.height), 6.0);
         let title = canvas.translate(Text::QueueLengthOverRun);
-        Plot { title, lines: &lines, span, top, format: |count| short(count, 1) }.draw(pen, below);
+        LineChart::new(title, &lines, span, top, |count| short(count, 1)).draw(pen, below);
         return above;
     }
     if area.height >= 17.0 * rows as f64 + 18.0 {

@@ -2,9 +2,10 @@
 
 use super::model::{Entry, Model, NODE};
 use super::order::{param, slice_of_level};
+use crate::chart::bars::caption_bar;
+use crate::parts::{arrow, heading, inside, label, name, not_yet, pill, small, width};
 use crate::subject::canvas::{Canvas, ClickAction, item, touchable};
-use crate::subject::lanes::{brief, caption_bar, time};
-use crate::subject::parts::{arrow, heading, inside, label, name, not_yet, pill, small, width};
+use crate::subject::lanes::{brief, time};
 use crate::text::Text;
 use switchyard::clock::Duration;
 use switchyard::policy::{Measure, Value};

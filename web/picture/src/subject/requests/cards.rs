@@ -3,9 +3,9 @@
 use super::gauge::{Gauge, Reading};
 use super::model::Layer;
 use crate::numbers::length;
+use crate::parts::{arrow, heading, inside, label, not_yet, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
-use crate::subject::parts::{arrow, heading, inside, label, not_yet, small, width};
 use crate::text::Text;
 use crate::wording::incident::circuit_text;
 use switchyard::guard::Circuit;

@@ -1,13 +1,14 @@
 //! Below the pipelines: goodput over time with the faults, and beside it the alarms, the times to answer or the queue.
 
 use super::model::Model;
-use crate::layout::chart::join;
+use crate::chart::Scale;
+use crate::chart::line::{LineChart, Series};
+use crate::chart::metrics::join;
 use crate::numbers::{length, seconds, short};
+use crate::parts::{GAP, card, heading, inside, label, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
-use crate::subject::parts::{GAP, card, heading, inside, label, small, width};
 use crate::subject::past;
-use crate::subject::plot::{Line, Plot, Scale};
 use crate::text::Text;
 use crate::ticks;
 use std::fmt::Write as _;
@@ -62,11 +63,11 @@ fn span(canvas: &Canvas) -> (Time, Time) {
 /// A staircase of the means of buckets, joined until each step is at least `least` wide.
 fn steps(values: &[f32], bucket: Duration, least: u64, factor: f64) -> Vec<(Time, f64)> {
     let count = least.div_ceil(bucket.0.max(1)).max(1);
-    let values: Vec<_> = values.iter().map(|value| Some(f64::from(*value) * factor)).collect();
+    let values: Vec<_> = values.iter().map(|value| f64::from(*value) * factor).collect();
     let means = join(&values, count as usize);
     let end = (means.len() as u64 * count).min(values.len() as u64);
     let mut points: Vec<_> =
-        (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean.unwrap_or(0.0))).collect();
+        (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean)).collect();
     points.extend(points.last().map(|last| (Time(end * bucket.0), last.1)));
     points
 }
@@ -77,21 +78,16 @@ fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let least = (span.1.0 / 128).max(if span.1.0 > 20 * SECOND { SECOND } else { 0 });
     let [asked, sent, answered] =
         [0, 1, 3].map(|line| steps(&trend.lines[line], trend.width, least, 1.0 / trend.width.as_secs_f64()));
-    let line = |name, points, look| Line { name: canvas.translate(name), points, look, is_stepped: true };
+    let top = top(asked.iter().chain(&sent).chain(&answered));
+    let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
+    let fill = Some(Style::fill(Colour::Good).thin(0.14));
     let lines = [
-        line(Text::Requests, &asked, Style::line(Colour::Soft, 1.0).dash("3 3")),
-        line(Text::Attempts, &sent, Style::line(Colour::Class1, 1.3)),
-        line(Text::RequestsInTime, &answered, Style::line(Colour::Good, 2.5)),
+        line(Text::Requests, asked, Style::line(Colour::Soft, 1.0).dash("3 3")),
+        line(Text::Attempts, sent, Style::line(Colour::Class1, 1.3)),
+        Series { fill, ..line(Text::RequestsInTime, answered, Style::line(Colour::Good, 2.5)) },
     ];
     let title = canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
-    let top = Some(top(asked.iter().chain(&sent).chain(&answered)));
-    let scale = Plot { title, lines: &lines, span, top, format: |value| short(value, 1) }.draw(pen, area);
-    let mut outline = vec![(scale.area.x, scale.area.bottom())];
-    for pair in answered.windows(2) {
-        outline.extend([pair[0].0, pair[1].0].map(|at| (scale.x(at), scale.y(pair[0].1))));
-    }
-    outline.extend(answered.last().map(|last| (scale.x(last.0), scale.area.bottom())));
-    pen.polyline(&outline, Style::fill(Colour::Good).thin(0.14));
+    let scale = LineChart::new(title, &lines, span, top, |value| short(value, 1)).draw(pen, area);
     faults(pen, canvas, scale);
     now(pen, canvas, scale);
 }
@@ -130,9 +126,9 @@ fn faults(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
 fn queue(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let (series, span) = (&canvas.frame.view.metrics.series, span(canvas));
     let points = steps(&series.waiting, series.width, span.1.0 / 160, 1.0);
-    let lines = [Line { name: "", points: &points, look: Style::line(Colour::Class0, 2.0), is_stepped: true }];
-    let (title, top) = (canvas.translate(Text::RequestsQueueChart), Some(top(points.iter())));
-    let scale = Plot { title, lines: &lines, span, top, format: |value| short(value, 1) }.draw(pen, area);
+    let (title, top) = (canvas.translate(Text::RequestsQueueChart), top(points.iter()));
+    let lines = [Series::stepped("", points, Style::line(Colour::Class0, 2.0))];
+    let scale = LineChart::new(title, &lines, span, top, |value| short(value, 1)).draw(pen, area);
     now(pen, canvas, scale);
 }
 
@@ -150,17 +146,12 @@ fn answers(pen: &mut SvgBuilder, canvas: &Canvas, classes: &[ClassId], hedge: Op
             _ => None,
         });
     let answers: Vec<_> = events.take(ANSWERS).collect();
-    let top = Some(ticks::top(answers.iter().map(|answer| answer.1).fold(0.01, f64::max)));
-    let line = |name, colour| Line {
-        name: canvas.translate(name),
-        points: &[],
-        look: Style::line(colour, 4.0),
-        is_stepped: false,
-    };
+    let top = ticks::top(answers.iter().map(|answer| answer.1).fold(0.01, f64::max));
+    let line = |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
     let again = if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries };
     let lines = [line(Text::RequestsFirst, Colour::Class0), line(again, Colour::Class1)];
     let title = canvas.translate(Text::RequestsAnswerChart);
-    let scale = Plot { title, lines: &lines, span: span(canvas), top, format: seconds }.draw(pen, area);
+    let scale = LineChart::new(title, &lines, span(canvas), top, seconds).draw(pen, area);
     let mut paths = [String::new(), String::new()];
     for (at, latency, is_retried) in answers {
         let shape = if is_retried { "m0 -4l4 4l-4 4l-4 -4z" } else { "m-1 -1h2v2h-2z" };

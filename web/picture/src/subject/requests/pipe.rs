@@ -3,9 +3,9 @@
 use super::model::{Layer, Model, Reasons, per_second};
 use super::{cards, station};
 use crate::numbers::length;
+use crate::parts::{figure, label, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
-use crate::subject::parts::{figure, label, small, width};
 use crate::text::Text;
 use crate::wording::incident::{circuit_text, failure_texts};
 use std::fmt::Write as _;

@@ -1,8 +1,8 @@
 //! The boxes of a pipeline: clients, the queue and the servers.
 
 use super::model::{Layer, per_second};
+use crate::parts::{heading, inside, label, name, small, width};
 use crate::subject::canvas::{item, touchable};
-use crate::subject::parts::{heading, inside, label, name, small, width};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::fmt::Write as _;

@@ -4,11 +4,11 @@ use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, RingItem, State, colour};
 use super::words::figure;
 use crate::numbers::percent;
+use crate::parts::{inside, label, name, small, width};
 use crate::subject::Canvas;
 use crate::subject::balance::charts::titled;
 use crate::subject::balance::recent::Recent;
 use crate::subject::canvas::item;
-use crate::subject::parts::{inside, label, name, small, width};
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 

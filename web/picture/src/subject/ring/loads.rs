@@ -1,11 +1,11 @@
 //! The tasks on each node, each with its key, under the bound where loads have one.
 
 use super::owners::{MOVED, Method, Owners, colour};
+use crate::parts::{heading, inside, name};
 use crate::subject::Canvas;
 use crate::subject::balance::charts::titled;
 use crate::subject::balance::columns::chosen;
 use crate::subject::canvas::item;
-use crate::subject::parts::{heading, inside, name};
 use crate::text::Text;
 use crate::ticks;
 use switchyard::balance::circle::bound;

@@ -2,10 +2,10 @@
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, colour};
+use crate::parts::{heading, inside, name, small};
 use crate::subject::balance::charts::titled;
 use crate::subject::balance::columns::{absence, chosen, worker_label};
 use crate::subject::canvas::{item, touchable};
-use crate::subject::parts::{heading, inside, name, small};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::ids::NodeId;

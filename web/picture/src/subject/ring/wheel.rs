@@ -3,10 +3,10 @@
 use super::dots::Dots;
 use super::owners::{MOVED, Owners, RingItem, colour};
 use super::words::figure;
+use crate::parts::{arrow, inside, label, small};
 use crate::subject::Canvas;
 use crate::subject::balance::recent::Recent;
 use crate::subject::canvas::item;
-use crate::subject::parts::{arrow, inside, label, small};
 use crate::text::Text;
 use std::f64::consts::TAU;
 use std::fmt::Write as _;

@@ -1,0 +1,270 @@
+//! The Gantt chart of a run: a row of lanes for each node, a bar for each span, and the known future dimmed.
+//!
+//! A node that runs several tasks at once has a lane for each; below them are lanes for the tasks that do I/O. What is beyond the
+//! lanes that a row has room for is drawn in the last. A long run shows a window that moves on in steps.
+
+use super::Scale;
+use super::bars::{Bars, bar_area, caption_bar};
+use crate::frame::Frame;
+use crate::ticks;
+use switchyard::clock::Time;
+use switchyard::ids::NodeId;
+use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
+use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder};
+
+/// More bars than this in one window and the window becomes shorter: bars would be too short to read and point at.
+pub const BARS: usize = 400;
+/// More workers than this and only those with bars have a row, so many at most.
+const ROWS: usize = 120;
+/// The most lanes of one row for tasks that run, and for tasks that do I/O.
+const LANES: u32 = 16;
+
+/// The stretch of time that the chart shows.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Window {
+    /// Its left end.
+    pub from: Time,
+    /// Its right end.
+    pub to: Time,
+}
+
+impl Window {
+    /// The whole timeline, or as much around now as holds a readable number of bars.
+    pub fn of(now: Time, reach: Time, bars: usize) -> Self {
+        if bars <= BARS {
+            return Self { from: Time::ZERO, to: reach };
+        }
+        let wanted = reach.0 as f64 * BARS as f64 / bars as f64;
+        let step = ticks::time_step(switchyard::clock::Duration(wanted as u64), 5).0;
+        let last = (now.0 / step + 1) * step;
+        Self { from: Time(last.saturating_sub(5 * step)), to: Time(last.max(5 * step)) }
+    }
+
+    /// True for a bar of which some part lies in it.
+    pub fn shows(&self, span: &Span) -> bool {
+        span.start < self.to && span.end.is_none_or(|end| end > self.from)
+    }
+
+    /// A moment's place, in percent of the chart's width.
+    pub fn percent(&self, at: Time) -> f64 {
+        let at = at.max(self.from).min(self.to);
+        at.since(self.from).0 as f64 / self.to.since(self.from).0.max(1) as f64 * 100.0
+    }
+}
+
+/// The stretch of time to show, and the bars in it.
+pub fn shown<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a Span>) {
+    let reach = ticks::reach(frame.known_until).min(frame.reach);
+    let window = Window::of(frame.view.now, reach, spans.len());
+    (window, spans.iter().filter(|span| window.shows(span)).collect())
+}
+
+/// A node's row: its first lane, counted over all rows, and how many it has, those of I/O last.
+#[derive(Clone)]
+pub struct Row {
+    pub node: NodeId,
+    pub name: String,
+    pub top: u32,
+    pub lanes: u32,
+    runs: u32,
+}
+
+impl Row {
+    /// Which of its lanes a bar is in.
+    fn lane(&self, span: &Span) -> u32 {
+        let lane = u32::from(span.lane).min(LANES - 1);
+        match span.stretch {
+            TaskPhase::Run => lane,
+            TaskPhase::Io => self.runs + lane,
+        }
+    }
+}
+
+/// How many lanes the bars of each node take, those that run and those of I/O.
+fn lanes(shown: &[&Span]) -> Vec<[u32; 2]> {
+    let mut lanes = Vec::new();
+    for span in shown {
+        if lanes.len() <= span.node.index() {
+            lanes.resize(span.node.index() + 1, [0; 2]);
+        }
+        let most = &mut lanes[span.node.index()][usize::from(span.stretch == TaskPhase::Io)];
+        *most = (u32::from(span.lane) + 1).min(LANES).max(*most);
+    }
+    lanes
+}
+
+/// The rows of the nodes, in order.
+pub fn rows(workers: &[WorkerView], shown: &[&Span]) -> Vec<Row> {
+    let mut top = 0;
+    let taken = lanes(shown);
+    // Of very many, those that have something to show.
+    let many = workers.len() > ROWS;
+    workers
+        .iter()
+        .filter_map(|worker| {
+            let [runs, blocked] = taken.get(worker.id.index()).copied().unwrap_or_default();
+            if runs == 0 && (many || worker.health == Health::Removed) {
+                return None;
+            }
+            let runs = runs.max(1);
+            let lanes = runs + blocked;
+            let row = Row { node: worker.id, name: worker.name.clone(), top, lanes, runs };
+            top += lanes;
+            Some(row)
+        })
+        .take(ROWS)
+        .collect()
+}
+
+/// The lanes of all rows.
+pub fn lane_count(rows: &[Row]) -> u32 {
+    rows.last().map_or(1, |row| row.top + row.lanes)
+}
+
+pub struct Gantt<'a> {
+    pub scale: Scale,
+    pub rows: &'a [Row],
+    pub now: Time,
+    /// Where a bar ends that has no end yet: later than now after a rewind.
+    pub known_until: Time,
+    /// The caption of a bar.
+    pub caption: &'a dyn Fn(&Span) -> String,
+    /// An element to put around each bar. Without one, thin bars share a path.
+    pub group: Option<fn(&Span) -> Element>,
+}
+
+impl Gantt<'_> {
+    pub fn row_area(&self, row: &Row) -> Area {
+        let area = self.scale.area;
+        let lane = area.height / f64::from(lane_count(self.rows));
+        Area { y: area.y + f64::from(row.top) * lane, height: f64::from(row.lanes) * lane, ..area }
+    }
+
+    /// Where the part of a bar between two times lies, if it has one.
+    pub fn area(&self, span: &Span, (from, to): (Time, Time)) -> Option<Area> {
+        let row = &self.rows[self.rows.binary_search_by_key(&span.node, |row| row.node).ok()?];
+        let lane = self.row_area(row).cell(row.lane(span) as usize, [1, row.lanes as usize], 0.0);
+        let end = span.end.unwrap_or(self.known_until.max(self.now));
+        let area =
+            bar_area(self.scale, lane.inset(0.0, (lane.height / 10.0).min(2.0)), (span.start.max(from), end.min(to)));
+        (area.width > 0.0).then_some(area)
+    }
+
+    /// Draws the grid, the time axis, the outages and the playhead around [`Self::draw_bars`]; true if there is an outage.
+    pub fn draw(&self, pen: &mut SvgBuilder, frame: &Frame, spans: &[&Span]) -> bool {
+        let (scale, line, ticks) = (self.scale, Style::line(Colour::Line, 1.0), self.scale.ticks());
+        ticks.iter().for_each(|(at, _)| scale.rule(pen, *at, line));
+        scale.axis(pen, &ticks);
+        let mut has_outage = false;
+        for row in self.rows {
+            let area = self.row_area(row);
+            pen.line([area.x, area.bottom(), area.right(), area.bottom()], line);
+            for (from, to) in frame.timeline.downs(row.node) {
+                let down = bar_area(scale, area.inset(0.0, 1.0), (from, to.unwrap_or(self.known_until)));
+                let first = pen.count();
+                if down.width > 0.5 {
+                    pen.hatch(down, 8.0, Style::line(Colour::Bad, 2.0).pale(0.35));
+                    has_outage = true;
+                }
+                if from >= self.now && pen.count() > first {
+                    pen.gather(first, future());
+                }
+            }
+        }
+        self.draw_bars(pen, spans);
+        scale.rule(pen, self.now, Style::line(Colour::Accent, 2.0));
+        has_outage
+    }
+
+    pub fn draw_bars(&self, pen: &mut SvgBuilder, spans: &[&Span]) {
+        self.draw_part(pen, spans, (Time::ZERO, self.now));
+        if self.now < self.scale.span.1 {
+            pen.within(future(), |pen| self.draw_part(pen, spans, (self.now, Time::NEVER)));
+        }
+    }
+
+    fn draw_part(&self, pen: &mut SvgBuilder, spans: &[&Span], part: (Time, Time)) {
+        let (mut bars, mut captions) = (Bars::default(), Vec::new());
+        for span in spans {
+            let Some(area) = self.area(span, part) else { continue };
+            let first = pen.count();
+            bars.add(pen, area, style(span));
+            if let Some(group) = self.group {
+                std::mem::take(&mut bars).finish(pen);
+                pen.gather(first, group(span));
+            }
+            // A bar that the playhead divides is named on its longer part.
+            let is_longer =
+                self.area(span, (Time::ZERO, Time::NEVER)).is_some_and(|whole| 2.0 * area.width > whole.width);
+            if is_longer && area.width > 12.0 && span.stretch == TaskPhase::Run && span.outcome != Outcome::Lost {
+                captions.push((area, (self.caption)(span)));
+            }
+        }
+        bars.finish(pen);
+        let colour = if part.1 == Time::NEVER { Colour::Text } else { Colour::OnClass };
+        pen.within(Element::new("g").with("class", "span-names"), |pen| {
+            captions.iter().for_each(|(area, text)| caption_bar(pen, *area, colour, &[text]));
+        });
+    }
+}
+
+/// The group of what is known to come, which the page's style sheet dims.
+fn future() -> Element {
+    Element::new("g").with("class", "future")
+}
+
+fn style(span: &Span) -> Style {
+    let colour = Colour::class(span.class.0);
+    match span.outcome {
+        Outcome::Lost => Style::fill(colour).thin(0.4).edge(Colour::Bad, 1.4).dash("3 2"),
+        _ if span.stretch == TaskPhase::Io => Style::fill(colour).thin(0.28).edge(colour, 1.2).dash("2 2"),
+        _ => Style::fill(colour),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard::ids::{ClassId, Seq, TaskId};
+
+    #[test]
+    fn a_short_run_is_shown_whole() {
+        let window = Window::of(Time(3_000_000), Time(60_000_000), 100);
+        assert_eq!(window, Window { from: Time(0), to: Time(60_000_000) });
+        assert_eq!(window.percent(Time(15_000_000)), 25.0);
+        assert_eq!(window.percent(Time(90_000_000)), 100.0);
+    }
+
+    #[test]
+    fn a_long_run_is_shown_in_steps_around_now() {
+        let at = |now| Window::of(Time(now), Time(600_000_000), 10 * BARS);
+        assert_eq!(at(301_000_000), at(318_000_000));
+        assert!(at(301_000_000).from <= Time(301_000_000) && at(301_000_000).to > Time(301_000_000));
+        assert_eq!(at(0).from, Time(0));
+    }
+
+    #[test]
+    fn the_playhead_divides_a_bar_and_ends_a_running_one() {
+        let rows = [0, 1].map(|node| Row {
+            node: NodeId(node),
+            name: String::new(),
+            top: 2 * u32::from(node),
+            lanes: 2,
+            runs: 2,
+        });
+        let (scale, now) = (Scale::new(Area::new(0.0, 0.0, 100.0, 40.0), (Time(0), Time(100))), Time(50));
+        let chart = Gantt { scale, rows: &rows, now, known_until: now, caption: &|_| String::new(), group: None };
+        let parts = |node, lane, end: Option<u64>| {
+            let (task, class, started, stretch, outcome) =
+                (TaskId(0), ClassId(0), Seq(0), TaskPhase::Run, Outcome::Finished);
+            let (node, start, end) = (NodeId(node), Time(40), end.map(Time));
+            let span = Span { node, task, stretch, class, attempt: 1, start, end, outcome, lane, started };
+            [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.area(&span, part))
+        };
+        assert_eq!(
+            parts(1, 0, Some(60)),
+            [Some(Area::new(40.0, 21.0, 10.0, 8.0)), Some(Area::new(50.0, 21.0, 10.0, 8.0))]
+        );
+        assert_eq!(parts(0, 1, None), [Some(Area::new(40.0, 11.0, 10.0, 8.0)), None]);
+    }
+}

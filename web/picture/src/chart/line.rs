@@ -1,0 +1,165 @@
+//! The line chart: a title, a legend, both axes and a line for each series.
+
+use super::{Coordinate, Scale};
+use crate::parts::{heading, label, small, width};
+use std::fmt::Write as _;
+use switchyard::clock::Time;
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, number};
+
+pub struct LineChart<'a, X = Time> {
+    pub title: &'a str,
+    pub series: &'a [Series<'a, X>],
+    pub span: (X, X),
+    /// Empty for round ones.
+    pub x_ticks: &'a [(X, String)],
+    /// Stands below the horizontal axis.
+    pub x_name: &'a str,
+    /// Ascending; the first and the last are the ends of the axis.
+    pub y_ticks: Vec<(f64, String)>,
+}
+
+pub struct Series<'a, X = Time> {
+    /// Empty for one that is not in the legend.
+    pub name: &'a str,
+    /// Ascending, and a few hundred at most. A value of NaN breaks the line.
+    pub points: Vec<(X, f64)>,
+    pub style: Style,
+    /// True for a quantity that keeps each value until the next.
+    pub is_stepped: bool,
+    /// The style of the area below the line.
+    pub fill: Option<Style>,
+    /// The number of its markers' shape, and their colour.
+    pub marker: Option<(usize, Colour)>,
+}
+
+impl<'a, X: Coordinate> LineChart<'a, X> {
+    /// With values from 0 to `top`.
+    pub fn new(title: &'a str, series: &'a [Series<'a, X>], span: (X, X), top: f64, format: fn(f64) -> String) -> Self {
+        let y_ticks = [0.0, top / 2.0, top].map(|value| (value, format(value))).into();
+        Self { title, series, span, x_ticks: &[], x_name: "", y_ticks }
+    }
+
+    /// Draws into an area of at least 80 pixels in height.
+    pub fn draw(&self, pen: &mut SvgBuilder, area: Area) -> Scale<X> {
+        let y = area.y + self.head(pen, area);
+        let below = if self.x_name.is_empty() { 20.0 } else { 40.0 };
+        let height = area.bottom() - below - y;
+        // A low chart names only the ends of its axis.
+        let stride = if height < 60.0 { self.y_ticks.len().max(2) - 1 } else { 1 };
+        let ticks = || self.y_ticks.iter().step_by(stride);
+        let left = ticks().map(|(_, text)| width(small(), text) + 8.0).fold(0.0, f64::max);
+        let inner = Area::new(area.x + left, y, area.width - left, height);
+        let end = |tick: Option<&(f64, String)>| tick.map_or(0.0, |(value, _)| *value);
+        let scale =
+            Scale { area: inner, span: self.span, range: (end(self.y_ticks.first()), end(self.y_ticks.last())) };
+        for (value, text) in ticks() {
+            let y = scale.y(*value);
+            pen.line([inner.x, y, inner.right(), y], Style::line(Colour::Line, 1.0));
+            pen.text(inner.x - 6.0, y + 3.0, small().end(), text);
+        }
+        if self.x_ticks.is_empty() {
+            scale.round_axis(pen)
+        } else {
+            scale.axis(pen, self.x_ticks)
+        }
+        pen.text(inner.middle().0, inner.bottom() + 36.0, heading().middle(), self.x_name);
+        self.series.iter().for_each(|series| series.draw(pen, scale));
+        for series in self.series {
+            series.points.iter().for_each(|(at, value)| series.mark(pen, (scale.x(*at), scale.y(*value))));
+        }
+        scale
+    }
+
+    /// Title and legend, in one row where both fit; returns their height.
+    fn head(&self, pen: &mut SvgBuilder, area: Area) -> f64 {
+        label(pen, (area.x, area.y + 12.0), heading(), area.width, self.title);
+        let named = || self.series.iter().filter(|series| !series.name.is_empty());
+        let extent = |series: &Series<X>| width(small(), series.name) + 34.0;
+        let all: f64 = named().map(extent).sum();
+        let (mut x, mut y) = match width(heading(), self.title) + all <= area.width {
+            true => (area.right() - all + 12.0, area.y + 12.0),
+            false => (area.x, area.y + if self.title.is_empty() || all == 0.0 { 12.0 } else { 29.0 }),
+        };
+        for series in named() {
+            if x > area.x && x + extent(series) - 12.5 > area.right() {
+                (x, y) = (area.x, y + 16.0);
+            }
+            pen.line([x, y - 4.0, x + 16.0, y - 4.0], series.style);
+            series.mark(pen, (x + 8.0, y - 4.0));
+            label(pen, (x + 22.0, y), small(), area.width - 22.0, series.name);
+            x += extent(series);
+        }
+        y - area.y + 14.0
+    }
+}
+
+impl<'a, X: Coordinate> Series<'a, X> {
+    /// Straight lines from point to point.
+    pub fn new(name: &'a str, points: Vec<(X, f64)>, style: Style) -> Self {
+        Self { name, points, style, is_stepped: false, fill: None, marker: None }
+    }
+
+    /// A staircase.
+    pub fn stepped(name: &'a str, points: Vec<(X, f64)>, style: Style) -> Self {
+        Self { is_stepped: true, ..Self::new(name, points, style) }
+    }
+
+    /// Draws its line and the area below it, without axes.
+    pub fn draw(&self, pen: &mut SvgBuilder, scale: Scale<X>) {
+        if let Some(fill) = self.fill {
+            pen.path(&self.area(scale), fill);
+        }
+        pen.path(&self.path(scale), self.style);
+    }
+
+    /// The outline of the area below an unbroken line, as the data of a path.
+    pub fn area(&self, scale: Scale<X>) -> String {
+        let close =
+            |(at, _): &(X, f64)| format!("{}V{}H{}Z", self.path(scale), number(scale.y(0.0)), number(scale.x(*at)));
+        self.points.first().filter(|(_, value)| !value.is_nan()).map(close).unwrap_or_default()
+    }
+
+    fn path(&self, scale: Scale<X>) -> String {
+        let (mut data, mut is_down) = (String::new(), false);
+        for (at, value) in &self.points {
+            let (x, y) = (number(scale.x(*at)), number(scale.y(*value)));
+            let _ = match (is_down, self.is_stepped, value.is_nan()) {
+                (true, true, true) => write!(data, "H{x}"),
+                (_, _, true) => Ok(()),
+                (true, true, false) => write!(data, "H{x}V{y}"),
+                (true, false, false) => write!(data, "L{x} {y}"),
+                (false, _, false) => write!(data, "M{x} {y}"),
+            };
+            is_down = !value.is_nan();
+        }
+        data
+    }
+
+    /// Discs, squares and rings in turn, so that series differ without colour too.
+    fn mark(&self, pen: &mut SvgBuilder, (x, y): (f64, f64)) {
+        let Some((shape, colour)) = self.marker else { return };
+        match shape % 3 {
+            0 => pen.circle(x, y, 4.5, Style::fill(colour)),
+            1 => pen.rect(Area::around((x, y), 8.0, 8.0), 1.0, Style::fill(colour)),
+            _ => pen.circle(x, y, 4.0, Style::fill(Colour::Panel).edge(colour, 2.0)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_breaks_where_it_has_no_value() {
+        let scale = Scale::new(Area::new(0.0, 0.0, 40.0, 10.0), (0.0, 4.0));
+        let points = vec![(0.0, 0.0), (1.0, 1.0), (2.0, f64::NAN), (3.0, 0.5), (4.0, f64::NAN)];
+        let stepped = Series::stepped("", points.clone(), Style::default());
+        assert_eq!(stepped.path(scale), "M0 10H10V0H20M30 5H40");
+        assert_eq!(Series::new("", points, Style::default()).path(scale), "M0 10L10 0M30 5");
+        assert_eq!(
+            Series::stepped("", vec![(1.0, 1.0), (2.0, f64::NAN)], Style::default()).area(scale),
+            "M10 0H20V10H10Z"
+        );
+    }
+}

@@ -1,0 +1,147 @@
+//! The line charts of a run's metrics, whose values come in buckets of equal length.
+
+use super::Scale;
+use super::line::{LineChart, Series};
+use crate::numbers::{percent, seconds, short};
+use crate::text::{Lang, Text};
+use crate::ticks;
+use switchyard::clock::{Duration, Time};
+use switchyard::view::{self, Metrics, Trend};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
+
+/// The most buckets that a chart draws: of levels, and of rates, which say little in short buckets.
+const LEVELS: f64 = 96.0;
+const RATES: f64 = 32.0;
+
+/// A metric, with a value for each bucket: NaN where there is none.
+pub struct Line {
+    /// The number of its style; 0 is solid.
+    pub style: usize,
+    pub name: Option<Text>,
+    pub values: Vec<f64>,
+}
+
+pub struct Chart {
+    pub title: Text,
+    pub lines: Vec<Line>,
+    /// The length of a bucket.
+    pub width: Duration,
+    /// The end of the time axis.
+    pub reach: Time,
+    /// The top of the value axis, where that is fixed.
+    pub top: Option<f64>,
+    pub format: fn(f64) -> String,
+    /// The most buckets that are drawn; neighbours are joined by their mean.
+    pub columns: f64,
+}
+
+impl Line {
+    pub fn of(style: usize, name: Option<Text>, values: &[f32]) -> Self {
+        Self { style, name, values: values.iter().copied().map(f64::from).collect() }
+    }
+
+    fn per_second(mut self, bucket: Duration) -> Self {
+        self.values.iter_mut().for_each(|count| *count /= bucket.as_secs_f64().max(1e-9));
+        self
+    }
+}
+
+impl Chart {
+    pub fn new(title: Text, lines: Vec<Line>, width: Duration, reach: Time) -> Self {
+        Self { title, lines, width, reach, top: None, format: |value| short(value, 3), columns: LEVELS }
+    }
+
+    pub fn draw(&self, pen: &mut SvgBuilder, lang: Lang, area: Area) -> Scale {
+        let series = self.series(lang);
+        let top = self.top.unwrap_or_else(|| ticks::top(max(&series)));
+        LineChart::new(lang.translate(self.title), &series, (Time::ZERO, self.reach), top, self.format).draw(pen, area)
+    }
+
+    /// Its value at `now` and its greatest, in words.
+    pub fn describe(&self, lang: Lang, now: Time) -> String {
+        let series = self.series(lang);
+        let latest = |series: &Series| series.points.iter().rfind(|(at, value)| *at <= now && !value.is_nan()).copied();
+        let last = series.iter().filter_map(latest).map(|(_, value)| value).fold(0.0, f64::max);
+        lang.fill(Text::ChartLabel, &[lang.translate(self.title), &(self.format)(last), &(self.format)(max(&series))])
+    }
+
+    fn series(&self, lang: Lang) -> Vec<Series<'static>> {
+        let joined = ((self.reach.0 as f64 / self.width.0.max(1) as f64 / self.columns) as usize).max(1);
+        let solid = Style::line(Colour::Accent, 2.0);
+        let styles = [solid, solid.edge(Colour::Class1, 1.8).dash("5 2"), solid.edge(Colour::Class2, 1.8).dash("2 2")];
+        let series = |line: &Line| {
+            let points = buckets(join(&line.values, joined), Duration(self.width.0 * joined as u64));
+            Series::stepped(line.name.map_or("", |name| lang.translate(name)), points, styles[line.style])
+        };
+        self.lines.iter().map(series).collect()
+    }
+}
+
+/// The points of a staircase with a step of this length for each value.
+pub fn buckets(values: impl IntoIterator<Item = f64>, length: Duration) -> Vec<(Time, f64)> {
+    (0..).map(|index| Time(index * length.0)).zip(values.into_iter().chain([f64::NAN])).collect()
+}
+
+fn max(series: &[Series]) -> f64 {
+    series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(0.0, f64::max)
+}
+
+/// The means of so many neighbours each; a group that is not yet full is left out, unless it is the only one.
+pub(crate) fn join(values: &[f64], count: usize) -> Vec<f64> {
+    let mean = |group: &[f64]| {
+        let known = || group.iter().filter(|value| !value.is_nan());
+        known().sum::<f64>() / known().count() as f64
+    };
+    values.chunks_exact(count.min(values.len()).max(1)).map(mean).collect()
+}
+
+/// Queue lengths, turnaround, utilisation and throughput.
+pub fn metrics_charts(series: &view::Series, reach: Time) -> [Chart; 4] {
+    let chart = |title, lines| Chart::new(title, lines, series.width, reach);
+    let tail = |style, name, values: &[f32]| {
+        let values = values.iter().map(|value| if *value > 0.0 { f64::from(*value) } else { f64::NAN }).collect();
+        Line { style, name: Some(name), values }
+    };
+    let latency = &series.latency;
+    let tails =
+        vec![tail(0, Text::Median, &latency.p50), tail(1, Text::P95, &latency.p95), tail(2, Text::P99, &latency.p99)];
+    let tasks =
+        vec![Line::of(1, Some(Text::Waiting), &series.waiting), Line::of(0, Some(Text::Running), &series.running)];
+    let busy = vec![Line::of(0, None, &series.busy)];
+    let done = Line { style: 0, name: None, values: series.completed.iter().copied().map(f64::from).collect() };
+    let done = vec![done.per_second(series.width)];
+    [
+        chart(Text::OverTime, tasks),
+        Chart { width: latency.width, format: seconds, ..chart(Text::LatencyOverTime, tails) },
+        Chart { top: Some(1.0), format: |share| format!("{} %", percent(share)), ..chart(Text::UseOverTime, busy) },
+        Chart { format: |value| short(value, 2), columns: RATES, ..chart(Text::DoneOverTime, done) },
+    ]
+}
+
+/// Those of a run's clients and its failure detector.
+pub(crate) fn resilience_charts(metrics: &Metrics, reach: Time) -> Vec<Chart> {
+    let suspicion = |trend: &Trend| {
+        let lines = trend.lines.iter().map(|line| Line::of(0, None, line)).collect();
+        Chart { top: Some(1.0), columns: 128.0, ..Chart::new(Text::Suspicion, lines, trend.width, reach) }
+    };
+    let requests = metrics.clients().map(|figures| requests_chart(&figures.trend, reach));
+    requests.into_iter().chain(metrics.detector().map(|figures| suspicion(&figures.trend))).collect()
+}
+
+pub fn requests_chart(trend: &Trend, reach: Time) -> Chart {
+    let line = |style, name, index: usize| Line::of(style, Some(name), &trend.lines[index]).per_second(trend.width);
+    let lines = vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
+    Chart { columns: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, reach) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn neighbours_are_joined() {
+        assert_eq!(join(&[1.0, 3.0, 5.0, 7.0, 9.0], 2), [2.0, 6.0]);
+        assert_eq!(join(&[1.0, 3.0], 4), [2.0]);
+        assert_eq!(format!("{:?}", join(&[f64::NAN, 4.0, f64::NAN, f64::NAN], 2)), "[4.0, NaN]");
+    }
+}
