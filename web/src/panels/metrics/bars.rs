@@ -37,7 +37,7 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
         .fill(Text::BarsLabel, &[&seconds(lower(first.0)), &seconds(last.0), &seconds(stat.p50), &seconds(stat.p99)]);
     html! {
         <figure class="chart" data-testid="histogram">
-            <figcaption>{ scene.translate(Text::Distribution) }<span class="key p50">{ "p50 " }{ seconds(stat.p50) }</span><span class="key p99">{ "p99 " }{ seconds(stat.p99) }</span></figcaption>
+            <figcaption><b>{ scene.translate(Text::Distribution) }</b><span class="key p50">{ "p50 " }{ seconds(stat.p50) }</span><span class="key p99">{ "p99 " }{ seconds(stat.p99) }</span></figcaption>
             <div class="plot">
                 <span class="top-label">{ most }</span>
                 <div class="plot-area">
