@@ -9,3 +9,6 @@ export class Gif {
   add(rgba: Uint8Array): void;
   finish(): Uint8Array<ArrayBuffer>;
 }
+
+/** The text of what a course system has exported: a table in any encoding, a workbook, or an archive of submissions. */
+export function classText(bytes: Uint8Array): string;

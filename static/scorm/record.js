@@ -9,7 +9,11 @@ const SUSPEND_MAX = 4096;
  * @property {Record<string, number>} guesses the first answer to each prediction, by its place
  * @property {boolean} solved
  * @property {string} [code] the completion code, unless it is too long
+ * @property {string} [script] the solution of a code exercise, likewise
  */
+
+/** @param {unknown} value */
+const asText = (value) => (typeof value === "string" ? value : undefined);
 
 /**
  * What is no record is a new start.
@@ -18,10 +22,10 @@ const SUSPEND_MAX = 4096;
  */
 export function read(text) {
   try {
-    const { version, guesses, solved, code } = JSON.parse(text);
+    const { version, guesses, solved, code, script } = JSON.parse(text);
     const numbers = Object.entries(guesses).filter(([, guess]) => Number.isInteger(guess));
     if (version === 1) {
-      return { version, guesses: Object.fromEntries(numbers), solved: solved === true, code: typeof code === "string" ? code : undefined };
+      return { version, guesses: Object.fromEntries(numbers), solved: solved === true, code: asText(code), script: asText(script) };
     }
   } catch {
     // A first launch has an empty text.
@@ -29,10 +33,10 @@ export function read(text) {
   return { version: 1, guesses: {}, solved: false };
 }
 
-/** A code holds all inputs, and can be longer than the field: then the score stays without it. @param {Work} work */
+/** A code or a script can be longer than the field: then the score stays without it. @param {Work} work */
 export function written(work) {
   const text = JSON.stringify(work);
-  return text.length <= SUSPEND_MAX ? text : JSON.stringify({ ...work, code: undefined });
+  return text.length <= SUSPEND_MAX ? text : JSON.stringify({ ...work, code: undefined, script: undefined });
 }
 
 /**

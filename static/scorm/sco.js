@@ -22,6 +22,8 @@ const found = apiAbove(window) ?? apiAbove(window.opener) ?? apiAbove(openerOfTo
 const api = found && succeeded(found.LMSInitialize("")) ? found : undefined;
 const isGraded = !["browse", "review"].includes(String(api?.LMSGetValue("cmi.core.lesson_mode")));
 const work = read(String(api?.LMSGetValue("cmi.suspend_data") ?? ""));
+const student = String(api?.LMSGetValue("cmi.core.student_id") ?? "").trim();
+const figure = exercise?.querySelector("switchyard-figure");
 const line = Object.assign(document.createElement("div"), { className: "scorm-report", role: "status" });
 
 /**
@@ -52,6 +54,9 @@ function restore() {
     for (const [place] of answers) kept[place] = work.guesses[place];
     if (exercise) kept[`${exercise.dataset.exercise}-code`] = work.code;
     localStorage.setItem(KEPT, JSON.stringify(kept));
+    // The figure keeps drafts and codes apart by id. Those without one could be anybody's.
+    const unowned = api ? Object.keys(localStorage).filter((key) => /^switchyard\.(script|code)-[^@]*$/.test(key)) : [];
+    if (!student) for (const key of unowned) localStorage.removeItem(key);
   } catch {
     // Without storage the page shows no earlier answers; they count all the same.
   }
@@ -97,8 +102,11 @@ for (const question of questions) {
     report();
   }).observe(question, { attributeFilter: ["data-guessed"] });
 }
-exercise?.querySelector("switchyard-figure")?.addEventListener("solved", (event) => {
-  Object.assign(work, { solved: true, code: String(/** @type {CustomEvent} */ (event).detail.code) });
+if (student) figure?.setAttribute("student", student);
+// A puzzle has no figure, and its section sends the event.
+(figure ?? exercise)?.addEventListener("solved", (event) => {
+  const { code, script } = /** @type {CustomEvent} */ (event).detail;
+  Object.assign(work, { solved: true, code: String(code), script });
   report();
 });
 addEventListener("pagehide", finish, { once: true });

@@ -12,8 +12,8 @@
 //   <script type="module" src="https://.../figure.js"></script>
 //   <switchyard-figure scenario="leader-crash" views="stage,lanes">...</switchyard-figure>
 //
-// Attributes: scenario (a built-in's name, the address of a YAML file, the YAML itself, or a link's text), exercise (the same), views,
-// at, autoplay, controls, theme, language, height, consistency; at a <div> each with `data-` before it. The views `operations`
+// Attributes: scenario (a built-in's name, the address of a YAML file, the YAML itself, or a link's text), exercise (the same),
+// student, views, at, autoplay, controls, theme, language, height, consistency; at a <div> each with `data-` before it. The views `operations`
 // and `messages` are the laboratory's, and take its scenarios and histories. Events: ready, event, solved, error.
 // Methods: play(), pause(), seek("12.5s"), act("crash: w1"), reset(), state(): promises of the state; a <div> has the element
 // with them as its property `figure`. The program is fetched when the figure is in sight and started, by a frame from where
@@ -22,7 +22,7 @@
 // This file is a module, which browsers take from another host only if that host sends Access-Control-Allow-Origin. The
 // build makes `embed.js` of it, the same as a plain script, for which no host has to send anything.
 const base = new URL("./", import.meta.url);
-const passed = ["exercise", "views", "at", "autoplay", "controls", "theme", "language"];
+const passed = ["exercise", "student", "views", "at", "autoplay", "controls", "theme", "language"];
 const PATIENCE = 20_000;
 const words = {
   en: { start: "Start the figure", solve: "Start the exercise", starting: "Starting …", failed: "The figure does not run here: ", frame: "Switchyard: a simulated cluster",
@@ -109,7 +109,7 @@ class SwitchyardFigure extends HTMLElement {
   // An attribute, or the file that it is the address of.
   async #text(name) {
     const value = this.getAttribute(name) || "";
-    if (!/^(https?:|\.{0,2}\/)/.test(value) || /#|[?&]exercise=/.test(value)) return value;
+    if (!/^(https?:|\.{0,2}\/|[^\s:]+\.(ya?ml|json)$)/.test(value) || /#|[?&]exercise=/.test(value)) return value;
     const answer = await fetch(new URL(value, document.baseURI));
     if (!answer.ok) throw new Error(`${value}: ${answer.status}`);
     return answer.text();
@@ -138,6 +138,7 @@ class SwitchyardFigure extends HTMLElement {
     this.#ready.catch(() => {});
     try {
       frame.title = this.words.frame;
+      frame.allow = "clipboard-write";
       frame.src = await this.#address();
     } catch (error) {
       return this.#fail(String(error.message || error));

@@ -1,8 +1,10 @@
-// The class page: pasted codes in, a table and two CSV files out. Nothing is stored, and nothing is sent.
+// The class page: pasted codes or an exported file in, a table and two CSV files out. Nothing is stored, and nothing is sent.
 import { ask, built, lang, part, serve } from "./tool.js";
 
 /** One byte more than an exercise may have: enough for the module to say that a file is too long. */
 const FILE_MAX = 1_000_001;
+/** One byte more than an archive may have. */
+const EXPORT_MAX = 500_000_001;
 const tool = part(document, "#class-tool", HTMLElement);
 
 /**
@@ -16,12 +18,25 @@ function offer(id, csv) {
   link.href = URL.createObjectURL(new Blob(["\ufeff", csv], { type: "text/csv;charset=utf-8" }));
 }
 
-serve(tool, async (fields) => {
+const pasted = part(tool, "[name=text]", HTMLTextAreaElement);
+const exported = part(tool, "[name=export]", HTMLInputElement);
+// The text is shown as it was read, so a chosen file and a pasted text are never both in force.
+exported.addEventListener("change", () => {
+  pasted.required = !exported.files?.length;
+  if (!pasted.required) part(tool, "form", HTMLFormElement).requestSubmit();
+});
+
+serve(tool, async () => {
+  const [file] = exported.files ?? [];
+  if (file) {
+    [exported.value, pasted.required] = ["", true];
+    pasted.value = await ask("classText", file.slice(0, EXPORT_MAX));
+  }
   const links = part(tool, "[name=links]", HTMLTextAreaElement).value.split(/\s+/).filter(Boolean);
   const files = [...(part(tool, "[name=files]", HTMLInputElement).files ?? [])];
   const exercises = [...links, ...(await Promise.all(files.map((file) => file.slice(0, FILE_MAX).text())))];
   /** @type {import("switchyard").ClassReport} */
-  const report = await ask("gradeClass", { text: fields.get("text"), exercises, lang });
+  const report = await ask("gradeClass", { text: pasted.value, exercises, lang });
   part(tool, ".table-wrapper", HTMLElement).replaceChildren(built(report.table));
   offer("class-csv", report.csv);
   offer("class-gradebook", report.gradebook);

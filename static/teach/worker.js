@@ -5,9 +5,19 @@ const loaded = import(address).then(async (module) => {
   return module;
 });
 
+/**
+ * The text of an exported file. Its reader is a program of its own, which the module's other users do not carry.
+ * @param {Blob} file
+ */
+async function classText(file) {
+  const codecs = await import("../codecs/codecs.js");
+  await codecs.default();
+  return codecs.classText(new Uint8Array(await file.arrayBuffer()));
+}
+
 addEventListener("message", async ({ data: [call, options], ports: [reply] }) => {
   try {
-    reply.postMessage({ value: (await loaded)[call](options) });
+    reply.postMessage({ value: call === "classText" ? await classText(options) : (await loaded)[call](options) });
   } catch (error) {
     reply.postMessage({ error: error instanceof Error ? error.message : String(error) });
   }

@@ -160,7 +160,7 @@ async fn an_old_browser_gets_a_sentence_and_the_still_picture() -> Result<()> {
 #[tokio::test]
 async fn an_exercise_that_is_solved_in_a_figure_gives_a_code_that_replays() -> Result<()> {
     visit("an_exercise_that_is_solved_gives_a_code", async |page| {
-        let host = Host::serve("exercise", "", &element(page, "exercise=\"partition\""))?;
+        let host = Host::serve("exercise", "", &element(page, "exercise=\"partition\" student=\"s 1\""))?;
         page.client.goto(&host.server.address()).await?;
         page.until("the element", async || {
             Ok(page.ask::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
@@ -176,7 +176,9 @@ async fn an_exercise_that_is_solved_in_a_figure_gives_a_code_that_replays() -> R
             .until("the code", async || page.ask::<Option<String>>("return heard.solved?.[0]?.code", vec![]).await)
             .await?;
         let solved = exercise::verify(&code).ok().context("the code replays")?;
-        ensure!(solved.exercise.key == "partition", "{code}");
+        ensure!(solved.exercise.key == "partition" && exercise::student_in(&code).as_deref() == Some("s 1"), "{code}");
+        let allowed = "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe').allow";
+        ensure!(page.ask::<String>(allowed, vec![]).await? == "clipboard-write");
         Ok(())
     })
     .await

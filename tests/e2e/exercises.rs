@@ -225,3 +225,31 @@ async fn every_exercise_is_solved_by_pointers_in_a_figure() -> Result<()> {
 async fn every_exercise_is_solved_by_pointers_on_the_playground() -> Result<()> {
     all(Place::Playground).await
 }
+
+#[tokio::test]
+async fn a_typed_id_is_part_of_the_code_which_only_its_student_finds_again() -> Result<()> {
+    visit("exercises_student", async |page| {
+        let open = async |student: &str| {
+            page.client.goto("about:blank").await?;
+            page.client.goto(&format!("{}embed/#exercise=packing&student={student}", page.address)).await?;
+            page.find("student").await
+        };
+        open("").await?.send_keys("s1\t").await?;
+        for one in ["task-place-policy=first_fit", "task-apply", "task-finish"] {
+            deed(page, Pointer::Mouse, one).await?;
+        }
+        let code = code(page).await?;
+        ensure!(exercise::verify(&code).is_ok() && exercise::student_in(&code).as_deref() == Some("s1"), "{code}");
+        open("").await?;
+        page.says("earlier-code", &[&code]).await?;
+        page.client.execute("navigator.clipboard.writeText = () => Promise.reject()", vec![]).await?;
+        page.click("copy-code").await?;
+        let is_selected =
+            async || Ok((page.ask::<String>("return `${getSelection()}`", vec![]).await? == code).then_some(()));
+        page.until("the code to be selected", is_selected).await?;
+        open("s2").await?;
+        ensure!(page.text("earlier-code").await?.is_none(), "another student sees the code");
+        Ok(())
+    })
+    .await
+}

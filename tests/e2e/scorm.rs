@@ -169,3 +169,38 @@ async fn a_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Res
     })
     .await
 }
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_code_exercise_keeps_its_script_as_evidence_and_from_the_next_student() -> Result<()> {
+    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
+    let solution = include_str!("../solutions/write-shortest.rhai");
+    visit("scorm_coding", async |page| {
+        page.load(GUIDE).await?;
+        page.choose("scorm-kind", "coding").await?;
+        page.choose("scorm-coding", "write-shortest").await?;
+        let course = packed(page, &tools, "scorm-coding").await?;
+        let inner = format!(
+            "{WITHIN} figure.scrollIntoView(); const one = (id) =>
+                figure.shadowRoot.querySelector('iframe').contentDocument.querySelector(`[data-testid=${{id}}]`);"
+        );
+        let source = async |student: &str| {
+            launch(page, &course, &json!({ "core": { "student_id": student } })).await?;
+            page.ask::<()>(&format!("{inner} return figure.start().then(() => null)"), vec![]).await?;
+            let read = format!("{inner} return one('script')?.value");
+            page.until("the editor", async || page.ask::<Option<String>>(&read, vec![]).await).await
+        };
+        let start = source("s1").await?;
+        let solve = format!(
+            "{inner} one('script').focus(); one('script').value = arguments[0];
+            one('script').dispatchEvent(new Event('input', {{ bubbles: true }})); one('run-tests').click()"
+        );
+        page.ask::<()>(&solve, vec![json!(solution)]).await?;
+        let record = reported(page, "completed", 100).await?;
+        let kept: Value = serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
+        ensure!(kept["script"] == solution, "{kept}");
+        ensure!([source("s2").await?, source("s1").await?] == [&*start, solution]);
+        Ok(())
+    })
+    .await
+}

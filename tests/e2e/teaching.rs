@@ -1,7 +1,7 @@
 //! The teacher's tools in the guide: homework sheets from the table of jobs, and the class table.
 
 use crate::access::{axe, look};
-use crate::harness::{Page, visit};
+use crate::harness::{Page, scratch, visit};
 use anyhow::{Result, ensure};
 use serde_json::json;
 use switchyard::exercise::Assignment;
@@ -57,7 +57,6 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
 }
 
 #[tokio::test]
-#[ignore = "with --all"]
 async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
     let own = Assignment::parse(OWN).map_err(anyhow::Error::msg)?;
     let mine = own.code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]")?)?;
@@ -74,7 +73,14 @@ async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
         page.click("class-check").await?;
         page.says("class-status", &["Valid codes: 3 of 4"]).await?;
         let saved: String = page.ask("return window.saved.text()", Vec::new()).await?;
-        ensure!(saved == "Student,log,Mine,Solved\n'=A,1,1,2\n<b>B</b>,1,0,1\nC,0,0,0\n", "{saved}");
+        ensure!(saved == "Student,log,Mine,Solved\n'=A,1,1,2\n<b>B</b>,1,0,1\nC,,0,\n", "{saved}");
+
+        // "姓名,完成码" and "甲," in GBK.
+        let bytes = [b"\xd0\xd5\xc3\xfb,\xcd\xea\xb3\xc9\xc2\xeb\n\xbc\xd7,", log.as_bytes()].concat();
+        let file = scratch()?.join("class.csv");
+        std::fs::write(&file, bytes)?;
+        page.find("class-export").await?.send_keys(&file.to_string_lossy()).await?;
+        page.says("class-table", &["甲", "solved"]).await?;
         is_usable(page, "class").await
     })
     .await

@@ -1,4 +1,3 @@
 fn delay(attempt) {
-    if attempt >= 10 { return (); }
-    random() * pow(2, attempt)
+    0.5 * random() * pow(2, attempt)
 }

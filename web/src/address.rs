@@ -8,6 +8,9 @@ use switchyard_picture::text::Lang;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
 
+/// Where the browser keeps a typed student id.
+const STUDENT: &str = "student";
+
 /// The fragment without its `#`; empty when there is none.
 pub fn fragment() -> String {
     let hash = location().and_then(|location| location.hash().ok()).unwrap_or_default();
@@ -17,6 +20,21 @@ pub fn fragment() -> String {
 /// The exercise that the address asks for.
 pub fn exercise() -> Option<String> {
     parameter("exercise")
+}
+
+/// True when the address leaves it to the student to type an id.
+pub fn asks_for_student() -> bool {
+    parameter("student").is_some_and(|id| id.is_empty())
+}
+
+/// The id that completion codes carry: that of the address, or the typed one if the address asks for it; else empty.
+pub fn student() -> String {
+    if asks_for_student() { browser::stored(STUDENT) } else { parameter("student") }.unwrap_or_default()
+}
+
+/// Keeps the id that the student has typed.
+pub fn set_student(id: &str) {
+    browser::store(STUDENT, id);
 }
 
 /// The key of the role that the address asks to write a policy for; empty for a bare `write`.

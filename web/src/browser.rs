@@ -81,6 +81,24 @@ pub fn height_of(selector: &str) -> Option<u32> {
     u32::try_from(element(selector)?.scroll_height()).ok()
 }
 
+/// Puts `text` on the clipboard at once, and tells later whether the browser has allowed it.
+pub fn copied(text: &str) -> impl Future<Output = bool> + use<> {
+    let written = copy(text).map(JsFuture::from);
+    async move {
+        match written {
+            Some(written) => written.await.is_ok(),
+            None => false,
+        }
+    }
+}
+
+/// Selects the text of an element, and copies it in the old way, which a frame may do without a permission.
+pub fn select_and_copy(selector: &str) -> Option<()> {
+    let shown = element(selector)?;
+    window()?.get_selection().ok()??.select_all_children(&shown).ok()?;
+    document()?.unchecked_into::<web_sys::HtmlDocument>().exec_command("copy").ok()?.then_some(())
+}
+
 /// Clicks on the element with this id.
 pub fn click(id: &str) {
     let element = document().and_then(|document| document.get_element_by_id(id));

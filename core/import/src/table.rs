@@ -38,7 +38,7 @@ use switchyard_scenario::{ScenarioError, TASKS, TaskSpec};
 pub(super) use sheet::{is_table, resembles_table};
 pub(super) use survey::UNIX;
 #[doc(hidden)]
-pub use {chooser::Chooser, error::TableError, map::ColumnMap};
+pub use {chooser::Chooser, error::TableError, map::ColumnMap, sheet::records};
 
 /// What a table says.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -15,7 +15,7 @@
 //! | `journal`, `run` | every message of a run with its fate; all that a run leaves |
 //! | `answers` | the form that each answer must have |
 //! | `host`, `network`, `faults`, `clients`, `consumer` | the event loop, and its handlers |
-//! | `carriers`, `verdict`, `recording` | the messages that carried a lost value; the verdict in sentences; the diagram |
+//! | `carriers`, `hints`, `verdict`, `recording` | the messages that carried a lost value; likely mistakes; the verdict in sentences; the diagram |
 //! | `shrink` | the smallest script that fails for the same reason |
 
 mod nodes;
@@ -35,6 +35,7 @@ mod faults;
 mod clients;
 mod consumer;
 mod carriers;
+mod hints;
 mod verdict;
 mod recording;
 mod shrink;
@@ -43,8 +44,8 @@ mod tests;
 
 pub use challenge::{CHALLENGES, Challenge};
 pub use nemesis::Nemesis;
-pub use nodes::{Abort, Input, Nodes, Output};
-pub use run::Run;
+pub use nodes::{Abort, Input, Nodes, Notice, Output};
+pub use run::{Lag, Run};
 pub use script::Script;
 pub use settings::{Latency, NODES_MAX, Test, Thresholds};
 pub use shrink::{Trial, shrink};
@@ -52,13 +53,9 @@ pub use topology::Topology;
 pub use verdict::{Reason, Verdict};
 
 use switchyard_base::clock::Time;
+use switchyard_text::count;
 
 /// A moment in a sentence, to the millisecond.
 fn seconds(time: Time) -> String {
     format!("{} s", (time.0 / 1_000) as f64 / 1_000.0)
-}
-
-/// A number with its noun.
-fn count(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }

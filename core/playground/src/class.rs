@@ -1,16 +1,24 @@
 //! The class table: all completion codes in a pasted text, each with its student and its verdict.
 //!
-//! `pasted.rs` finds names and codes, this file replays the codes, and `report.rs` writes tables and CSV. Identical codes
-//! are pointed out and still count: a code holds the inputs alone, and a small exercise has few solutions.
+//! `export.rs` reads a table by its `headings.rs`, and `pasted.rs` any other text. `student.rs` tells who is who, this file replays
+//! the codes, and `report.rs` writes tables and CSV. Identical codes are pointed out and still count: a small exercise has few
+//! solutions.
 
+mod export;
+mod headings;
 mod pasted;
 mod report;
+mod student;
 
 use crate::markup::Lang;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::short;
 use switchyard_session::exercise::{self, Assignment, Refused, Replayed, name_in, puzzle};
+
+pub(crate) use export::is_header;
+#[doc(hidden)]
+pub use {export::Attempt, export::attempts, pasted::codes, student::Roll, student::Student};
 
 /// The longest text, in bytes, and the most entries in it.
 const TEXT_MAX: usize = 4_000_000;
@@ -42,6 +50,14 @@ pub struct ClassEntry {
     pub identical: Option<usize>,
     /// The code.
     pub code: String,
+    /// The student's id, where a column has it; else empty.
+    pub id: String,
+    /// The student's mail address, likewise.
+    pub mail: String,
+    /// The student id in the code; empty when it has none.
+    pub given_to: String,
+    /// The student's number in the class, from 0: namesakes have different ones.
+    pub student: usize,
 }
 
 /// What a code proves.
@@ -62,6 +78,10 @@ pub enum CodeVerdict {
     UnknownExercise,
     /// The student's line or mail holds no code.
     NoCode,
+    /// The code was given to another student of the class.
+    OtherStudent,
+    /// A file of the student could not be read.
+    NotRead,
 }
 
 impl CodeVerdict {
@@ -87,7 +107,8 @@ impl Class {
         if text.len() > TEXT_MAX {
             return Err(too_long());
         }
-        let found = pasted::read(text, exercise::is_intact);
+        let mut roll = Roll::default();
+        let found = found(text, &mut roll, lang);
         if found.len() > ENTRIES_MAX {
             return Err(too_long());
         }
@@ -96,20 +117,39 @@ impl Class {
                 .pick("the text holds no completion code: one begins with SY1.", "没有找到完成码，完成码以 SY1. 开头");
             return Err(none.to_owned());
         }
+        let has_more = |found: &&Found| !found.code.is_empty() || found.is_unread;
+        let with_more: BTreeSet<_> = found.iter().filter(has_more).map(|found| found.student).collect();
         let (mut entries, mut seen, mut verdicts) = (Vec::new(), BTreeSet::new(), BTreeMap::new());
-        for pasted::PastedCode { line, mut name, code } in found {
-            if name.is_empty() {
-                name = lang.pick(format!("line {line}"), format!("第 {line} 行"));
-            }
-            // A reply quotes the code that it answers.
-            if !seen.insert((name.clone(), code.clone())) {
+        for Found { line, student, code, is_unread } in found {
+            // A reply quotes the code that it answers, and an empty attempt takes nothing from another.
+            if code.is_empty() && !is_unread && with_more.contains(&student) || !seen.insert((student, code.clone())) {
                 continue;
             }
             let exercise = name_in(&code).unwrap_or_default();
             let own = own.iter().find(|own| own.is_own() && own.name() == exercise);
             let title = own.map_or("", |own| own.file().title.say(lang.code())).to_owned();
-            let verdict = *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, own));
-            entries.push(ClassEntry { line, name, exercise: short(exercise), title, verdict, identical: None, code });
+            let given_to = exercise::student_in(&code).unwrap_or_default();
+            let verdict = match () {
+                () if is_unread => CodeVerdict::NotRead,
+                () if roll.is_anothers(student, &given_to) => CodeVerdict::OtherStudent,
+                () => *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, own)),
+            };
+            let who = &roll.students()[student];
+            let (name, id, mail, exercise) =
+                (who.label().to_owned(), who.id.clone(), who.mail.clone(), short(exercise));
+            entries.push(ClassEntry {
+                line,
+                name,
+                exercise,
+                title,
+                verdict,
+                identical: None,
+                code,
+                id,
+                mail,
+                given_to,
+                student,
+            });
         }
         mark_identical(&mut entries);
         Ok(Self { lang, entries })
@@ -119,6 +159,36 @@ impl Class {
     pub fn entries(&self) -> &[ClassEntry] {
         &self.entries
     }
+}
+
+/// A code, or a student without one.
+struct Found {
+    line: usize,
+    student: usize,
+    code: String,
+    is_unread: bool,
+}
+
+fn found(text: &str, roll: &mut Roll, lang: Lang) -> Vec<Found> {
+    let of_line =
+        |pasted::PastedCode { line, name, code }| (line, Student { name, ..Student::default() }, vec![code], false);
+    let of_row = |Attempt { line, student, answers, unread }| {
+        let found: Vec<_> = answers.iter().flat_map(|answer| codes(answer)).collect();
+        (line, student, if found.is_empty() { vec![String::new()] } else { found }, unread.is_some())
+    };
+    let rows: Vec<_> = match attempts(text) {
+        Some(rows) => rows.into_iter().map(of_row).collect(),
+        None => pasted::read(text).into_iter().map(of_line).collect(),
+    };
+    let mut found = Vec::new();
+    for (line, mut student, codes, is_unread) in rows.into_iter().take(ENTRIES_MAX + 1) {
+        if student.label().is_empty() {
+            student.name = lang.pick(format!("line {line}"), format!("第 {line} 行"));
+        }
+        let student = roll.add(student);
+        found.extend(codes.into_iter().map(|code| Found { line, student, code, is_unread }));
+    }
+    found
 }
 
 fn verdict(code: &str, own: Option<&Assignment>) -> CodeVerdict {

@@ -125,15 +125,18 @@ impl Homework {
             )
         })?;
         let mut sheets = Vec::new();
-        for student in options.names()? {
-            let found = sheets.len();
+        let names = options.names()?;
+        let has_header = names.len() > 1
+            && crate::class::is_header(options.students.trim_start().lines().next().unwrap_or_default());
+        for (found, student) in names.into_iter().enumerate() {
             let (jobs, schedules) = walk.next_variant().ok_or_else(|| {
                 lang.pick(
                     format!("only {found} sheets of this difficulty were found: add a job, or use larger numbers"),
                     format!("只找到 {found} 份难度相同的题目，请增加一个作业，或改用较大的数"),
                 )
             })?;
-            sheets.push(Sheet { number: found + 1, student, jobs, schedules });
+            // A header keeps its number, so that answers match the sheets that an earlier version printed.
+            sheets.extend((found > 0 || !has_header).then_some(Sheet { number: found + 1, student, jobs, schedules }));
         }
         let title = match options.title.trim() {
             "" => lang.pick("CPU scheduling", "处理机调度").to_owned(),

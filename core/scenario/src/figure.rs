@@ -28,6 +28,7 @@ pub const FIGURES: &[&str] = &[
     "tally.fenced",
     "tally.moved",
     "tally.preempted",
+    "tally.interrupted",
     "containers.desired",
     "containers.present",
     "containers.ready",
@@ -118,7 +119,8 @@ const JOB: &[&str] = &["wait", "turnaround", "held"];
 /// Figures of one queue of jobs: after `queues.NAME.`.
 const QUEUE: &[&str] = &["guaranteed", "share", "starved"];
 /// Figures of one horizontal autoscaler: after `autoscalers.SERVICE.`.
-const AUTOSCALER: &[&str] = &["replicas", "peak", "changes", "reversals", "cpu.target", "cpu.lower", "cpu.upper"];
+const AUTOSCALER: &[&str] =
+    &["replicas", "peak", "mean_replicas", "changes", "reversals", "cpu.target", "cpu.lower", "cpu.upper"];
 /// Figures of the clients of one class: after `layers.NAME.`.
 const LAYER: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
 /// Figures of one node: after `workers.NAME.`.

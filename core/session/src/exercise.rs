@@ -10,7 +10,8 @@
 //!
 //! A code carries the inputs themselves. The verifier replays them, offline, and sees the exercise solved or not; there
 //! is no secret in it, and none is needed. It proves that these inputs solve this exercise. It does not prove who found
-//! them: codes can be copied, as answers can.
+//! them: codes can be copied, as answers can. A code with a student's id holds only for that id, which also chooses the seed
+//! ([`Assignment::for_student`]).
 //!
 //! # For how long
 //!
@@ -28,7 +29,7 @@
 //!
 //! The code is `SY1.EXERCISE.CONTENT`, with `EXERCISE-2` for the second version of an exercise; the content is base64url of
 //! four bytes of the fingerprint, the inputs as raw deflated JSON, and four bytes of a hash of all that and the exercise's
-//! name.
+//! name. With an id, `@`, the id and a line break stand before the JSON.
 
 mod file;
 mod assignment;
@@ -39,7 +40,7 @@ mod released;
 pub mod puzzle;
 
 pub use assignment::Assignment;
-pub use code::{Refused, Replayed, Solved, code, is_code, is_intact, name_in, verify};
+pub use code::{Refused, Replayed, Solved, code, is_code, is_intact, name_in, student_in, verify};
 pub use coding::{CODE_EXERCISES, Coding};
 pub use file::{ExerciseFile, Goal, INPUTS, Test, Words};
 pub use judge::{Judge, Judged, Judging};
@@ -159,7 +160,12 @@ pub fn exercise(key: &str) -> Option<Exercise> {
 /// The exercise that this scenario belongs to, in its latest version that has it.
 pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
     let present = EXERCISES.iter().filter_map(|(key, _)| exercise(key));
-    present.chain(released::all()).find(|exercise| exercise.scenario.runs_like(scenario))
+    present.chain(released::all()).find_map(|mut exercise| {
+        let seed = std::mem::replace(&mut exercise.scenario.seed, scenario.seed);
+        let is_students =
+            || released::version(exercise.key, exercise.version).is_some_and(|it| it.1.contains(&scenario.seed));
+        (exercise.scenario.runs_like(scenario) && (seed == scenario.seed || is_students())).then_some(exercise)
+    })
 }
 
 /// Reads an exercise.

@@ -10,7 +10,7 @@ use switchyard::class::Class;
 
 #[derive(Args)]
 pub struct Options {
-    /// Names and codes as a list, a CSV file or mails, `-` for standard input
+    /// Names and codes as a table (CSV or xlsx), a list or mails; or a folder or zip of submissions; `-` for standard input
     #[arg(default_value = "-")]
     file: String,
     /// A teacher's own exercise that codes are for: its file, or its link. Repeatable
@@ -25,6 +25,8 @@ pub struct Options {
     /// Write to this file [default: standard output]
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
+    #[command(flatten)]
+    mark: output::ByteOrderMark,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -41,14 +43,25 @@ enum Format {
 
 pub fn class(options: &Options) -> Result<ExitCode> {
     let own = options.exercise.iter().map(|source| verify::assignment(source)).collect::<Result<Vec<_>>>()?;
-    let class = Class::new(&input::saved_text(&options.file)?, &own, options.lang.into());
+    let text = match &input::download(&options.file)[..] {
+        [file] if file.path == options.file => file.text(),
+        files => switchyard_office::table(files),
+    };
+    let class = Class::new(&text.with_context(|| input::name(&options.file))?, &own, options.lang.into());
     let class = class.map_err(Error::msg).with_context(|| input::name(&options.file))?;
     let text = match options.format {
         Format::Text => format!("{}\n{}\n", output::columns(&class.rows(), "  ", 40), class.summary()),
-        Format::Csv => class.csv(),
-        Format::Gradebook => class.gradebook(),
+        Format::Csv => options.mark.before(class.csv()),
+        Format::Gradebook => options.mark.before(class.gradebook()),
         Format::Json => output::json(&class.entries())? + "\n",
     };
     output::write(options.output.as_deref(), &output::harmless(&text))?;
+    if class.unread() > 0 {
+        output::note(format_args!(
+            "not read: {} of {} entries; they count neither as solved nor as 0",
+            class.unread(),
+            class.entries().len()
+        ));
+    }
     Ok(ExitCode::SUCCESS)
 }

@@ -1,35 +1,44 @@
-//! `switchyard grade`: grades what students hand in for one exercise. A submission that cannot be read fails, and is no error.
+//! `switchyard grade`: grades what students hand in for one exercise. A submission that cannot be read has no score, and is no
+//! error.
 //!
 //! | module | what it is |
 //! | --- | --- |
+//! | `submissions`, `html` | the students in the arguments, and the text of what they handed in |
 //! | `scripts`, `codes`, `programs` | a grader for each kind of exercise |
 //! | `report` | the marks as a table, CSV and Gradescope's JSON |
 //! | `junit` | the marks as JUnit XML |
 
 mod codes;
+mod html;
 mod junit;
 #[cfg(unix)]
 mod programs;
 mod report;
 mod scripts;
+mod submissions;
 
-use super::{NO, input, output, verify};
+use super::{NO, output, verify};
 use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
-use report::{Graded, Mark, Report};
+use report::{Graded, Mark, Report, Work};
 use std::hash::{BuildHasher as _, RandomState};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::thread;
-use switchyard::exercise::{self, puzzle};
-use switchyard::{hint, link};
+use submissions::Submission;
+use switchyard::class::Roll;
+use switchyard::exercise::puzzle;
+use switchyard_office::File;
+
+/// How many of a student's files are graded, from the last.
+const ATTEMPTS_MAX: usize = 20;
 
 #[derive(Args)]
 pub struct Options {
     /// The exercise: a built-in one's key, such as write-shortest, a teacher's file or link, or a challenge such as 3c
     exercise: String,
     /// Scripts, links of runs or completion codes: each a file, `-` for standard input, or the link or code itself.
-    /// For a challenge, programs
+    /// For a challenge, programs. Also the folder, zip or table (CSV or xlsx) that a course system exports
     #[arg(required = true, value_name = "SUBMISSION")]
     submissions: Vec<String>,
     /// The first of the seeds that scripts or programs are run with [default: a random one, which is printed]
@@ -44,6 +53,8 @@ pub struct Options {
     /// Write to this file [default: standard output]
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
+    #[command(flatten)]
+    mark: output::ByteOrderMark,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -63,8 +74,25 @@ trait Grader: Sync {
     /// The names of its tests.
     fn tests(&self) -> Vec<String>;
 
-    /// A mark for each test. An error fails them all.
-    fn grade(&self, submission: &str) -> Result<Vec<Mark>>;
+    /// True for a file that is graded in place of those beside it.
+    fn is_meant(&self, file: &File) -> bool {
+        submissions::text(file).is_ok_and(|text| self.is_answer(&text))
+    }
+
+    /// True for a cell of a table that is an answer to such an exercise.
+    fn is_answer(&self, text: &str) -> bool;
+
+    /// A mark for each test. An error says why there is none.
+    fn grade(&self, attempt: &Attempt) -> Result<Work>;
+}
+
+/// One file of a student.
+struct Attempt<'a> {
+    file: &'a File,
+    /// All of the student's files.
+    beside: &'a [File],
+    /// Whether an id is that of another student of the class.
+    is_anothers: &'a dyn Fn(&str) -> bool,
 }
 
 pub fn grade(options: &Options) -> Result<ExitCode> {
@@ -73,29 +101,39 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
     let report = report(options)?;
     let text = match options.format {
         Format::Text => report.table(),
-        Format::Csv => report.csv()?,
+        Format::Csv => options.mark.before(report.csv()?),
         Format::Junit => junit::xml(&report),
         Format::Gradescope => report.gradescope()?,
     };
     output::write(options.output.as_deref(), &output::harmless(&text))?;
+    if report.unread() > 0 {
+        output::note(format_args!(
+            "not read: {} of {} submissions; they have no score",
+            report.unread(),
+            report.graded.len()
+        ));
+    }
     Ok(if report.graded.iter().all(Graded::has_passed) { ExitCode::SUCCESS } else { ExitCode::from(NO) })
 }
 
 fn report(options: &Options) -> Result<Report> {
     let page = options.site.as_ref().map(|site| format!("{}/play/", site.trim_end_matches('/'))).unwrap_or_default();
     let seed = options.seed.unwrap_or_else(unseen_seed);
-    let report = |exercise: &str, seed, grader: &dyn Grader| Report {
-        exercise: exercise.to_owned(),
-        seed,
-        tests: grader.tests(),
-        graded: grade_all(grader, &options.submissions),
+    let report = |exercise: &str, seed, grader: &dyn Grader| {
+        let (submissions, roll) = submissions::read(&options.submissions, grader, options.format == Format::Gradescope);
+        Report {
+            exercise: exercise.to_owned(),
+            seed,
+            tests: grader.tests(),
+            graded: grade_all(grader, &submissions, &roll),
+        }
     };
     if let Some(key) = puzzle::keys().find(|key| *key == options.exercise) {
         return Ok(report(key, None, &codes::Puzzle(key)));
     }
     #[cfg(unix)]
     if let Some(challenge) = switchyard::lab::workbench::CHALLENGES.iter().find(|it| it.name == options.exercise) {
-        return Ok(report(challenge.name, Some(seed), &programs::Programs { challenge: challenge.name, seed }));
+        return Ok(report(challenge.name, Some(seed), &programs::Programs { challenge: *challenge, seed }));
     }
     let assignment = verify::assignment(&options.exercise)?;
     Ok(match assignment.coding() {
@@ -113,25 +151,33 @@ fn unseen_seed() -> u32 {
 }
 
 /// Grades on all cores, and keeps the order.
-fn grade_all(grader: &dyn Grader, submissions: &[String]) -> Vec<Graded> {
-    let grade = |submission: &String| {
-        let failed = |error| vec![Mark::failed(format!("{error:#}")); grader.tests().len()];
-        let name = if is_literal(submission) { hint::cut(submission, 60) } else { submission.clone() };
-        Graded { name, marks: grader.grade(submission).unwrap_or_else(failed) }
+fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roll) -> Vec<Graded> {
+    let grade = |submission: &Submission| Graded {
+        name: submission.name.clone(),
+        student: roll.students()[submission.student].clone(),
+        work: best(grader, submission, roll).map_err(|error| format!("{error:#}")),
     };
     thread::scope(|scope| {
-        let shares = submissions.chunks(submissions.len().div_ceil(super::cores()));
+        let shares = submissions.chunks(submissions.len().div_ceil(super::cores()).max(1));
         let workers: Vec<_> = shares.map(|share| scope.spawn(|| share.iter().map(grade).collect::<Vec<_>>())).collect();
         workers.into_iter().flat_map(|worker| worker.join().expect("grading does not panic")).collect()
     })
 }
 
-/// True when a submission is itself a link or a code, and not the name of a file.
-fn is_literal(submission: &str) -> bool {
-    !Path::new(submission).is_file() && (link::is_link(submission) || exercise::name_in(submission).is_some())
-}
-
-/// What was handed in.
-fn text_of(submission: &str) -> Result<String> {
-    if is_literal(submission) { Ok(submission.to_owned()) } else { input::saved_text(submission) }
+/// The best of a student's attempts. One that could not be read might have been better than none at all.
+fn best(grader: &dyn Grader, Submission { student, files, .. }: &Submission, roll: &Roll) -> Result<Work> {
+    let has_meant = files.iter().any(|file| grader.is_meant(file));
+    let attempts = files.iter().rev().filter(|file| !has_meant || grader.is_meant(file)).take(ATTEMPTS_MAX);
+    let (mut best, mut unread) = (None::<Work>, None);
+    for file in attempts {
+        match grader.grade(&Attempt { file, beside: files, is_anothers: &|id| roll.is_anothers(*student, id) }) {
+            Ok(work) if work.has_passed() => return Ok(work),
+            Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),
+            Err(error) => unread = unread.or(Some(error)),
+        }
+    }
+    match unread.filter(|_| best.as_ref().is_none_or(|best| best.score() == 0)) {
+        Some(error) => Err(error),
+        None => Ok(best.unwrap_or_else(|| Work::failed(grader, "nothing was handed in"))),
+    }
 }

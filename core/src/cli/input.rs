@@ -2,9 +2,11 @@
 
 mod bounds;
 mod columns;
+mod download;
 mod several;
 
 pub use columns::Columns;
+pub use download::download;
 pub use several::files;
 
 use super::memory;

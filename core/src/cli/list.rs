@@ -55,6 +55,7 @@ pub enum Listing {
     /// Formats that can be imported
     Format,
     /// Metrics for `expect` and conditions. NAME and REASON are placeholders; STAT is mean, p50, p90, p95, p99 or max
+    #[value(alias = "metrics")]
     Metric,
     /// The metrics that have no placeholder
     Figure,

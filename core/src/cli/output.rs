@@ -45,6 +45,20 @@ pub fn note(sentence: impl Display) {
     eprint_line(format_args!("note: {sentence}"));
 }
 
+/// The flag of commands whose CSV holds the names of people.
+#[derive(clap::Args)]
+pub struct ByteOrderMark {
+    /// Begin CSV with a byte order mark, without which Excel misreads names that are not ASCII
+    #[arg(long)]
+    bom: bool,
+}
+
+impl ByteOrderMark {
+    pub fn before(&self, csv: String) -> String {
+        if self.bom { format!("\u{feff}{csv}") } else { csv }
+    }
+}
+
 /// A file whose errors name it.
 struct Named {
     out: Box<dyn Write>,

@@ -6,6 +6,8 @@ mod log;
 mod process;
 mod preload;
 mod program;
+mod contention;
+mod progress;
 mod cluster;
 mod bench;
 mod options;
@@ -18,9 +20,11 @@ pub use options::Options;
 use super::wall::Stopwatch;
 use super::{input, output};
 use anyhow::{Context as _, Error, Result};
-use bench::{Bench, Clock, ProcessRun};
-use preload::Preloads;
+use bench::{Bench, ProcessRun};
+use cluster::Clock;
 use program::Program;
+use progress::Progress;
+use std::path::Path;
 use std::process::ExitCode;
 use store::Folder;
 use switchyard::lab::workbench::{Script, Test, Verdict, shrink};
@@ -58,10 +62,11 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
     let program = Program::new(&options.bin, &options.arguments)?;
     let create = || Folder::create(&options.store, tests[0].workload.name());
     let folder = create()?;
-    let preloads = Preloads::write(&folder.path().join("preload"))?;
-    let bench = Bench { program, preloads, clock: options.clock, copies_logs: options.log_stderr };
+    let bench =
+        Bench { program, clock: options.clock, copies_logs: options.log_stderr, progress: Some(Progress::start()) };
     let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
     let (mut session, mut first) = (Session { options, bench, rules, console: String::new() }, Some(folder));
+    options.stray_flag().into_iter().for_each(|note| session.say(&format!("note: {note}")));
     for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |it| (it, offset))) {
         let folder = first.take().map_or_else(create, Ok)?;
         let seed = options.seed.wrapping_add(offset);
@@ -74,7 +79,35 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
             return Ok(code);
         }
     }
+    session.bench.try_two_lines(&tests[0])?.into_iter().for_each(output::note);
+    let is_one_seed = options.hunt.is_none() && script.is_none() && options.test_count.get() == 1;
+    if is_one_seed && tests.iter().any(|test| !test.nemeses.is_empty()) {
+        output::note("the same seed gives the same faults again: --hunt 20 tries 20 seeds");
+    }
     Ok(VALID)
+}
+
+/// This command line, with a script in place of its seeds.
+fn replay_command(script: &Path) -> String {
+    let quoted = |word: String| match word.chars().all(|it| it.is_alphanumeric() || "-_./=,:".contains(it))
+        && !word.is_empty()
+    {
+        true => word,
+        false => format!("'{}'", word.replace('\'', r"'\''")),
+    };
+    let mut words = std::env::args_os().map(|word| word.to_string_lossy().into_owned());
+    let mut kept = Vec::new();
+    while let Some(word) = words.next().filter(|word| word != "--") {
+        match word.as_str() {
+            "--hunt" | "--seed" => drop(words.next()),
+            _ if word.starts_with("--hunt=") || word.starts_with("--seed=") => {}
+            _ => kept.push(word),
+        }
+    }
+    let mut rest = words.peekable();
+    kept.extend(["--replay".to_owned(), script.display().to_string()]);
+    kept.extend(rest.peek().map(|_| "--".to_owned()));
+    kept.into_iter().chain(rest).map(quoted).collect::<Vec<_>>().join(" ")
 }
 
 struct Session<'o> {
@@ -120,7 +153,7 @@ impl Session<'_> {
         let mut trial = |script: &Script| self.bench.once(test, script, None).expect("no file is written").run;
         let (small, _) = shrink(played.run, verdict, self.rules, &mut trial);
         let (size, file) = (small.script.size(), folder.path().join("script.json"));
-        self.print(&format!("Shrunk to {size}. To run it again: --replay {}", file.display()))?;
+        self.print(&format!("Shrunk to {size}. To run it again: {}", replay_command(&file)))?;
         let played = self.play((test, &small.script), folder, true)?;
         self.conclude(&played, &began, folder)
     }
@@ -156,7 +189,7 @@ impl Session<'_> {
             (true, _) => vec![lenient, format!("Strictly, {}", uncapitalised(&strict))],
             (false, rules) => vec![verdict.sentence(rules)],
         };
-        self.print(&[lines, verdict.facts.clone(), vec![clock, judged]].concat().join("\n"))?;
+        self.print(&[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, judged]].concat().join("\n"))?;
         let reason = verdict.reason(if differ { Rules::Strict } else { self.rules });
         folder.keep(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
         Ok(match holds(self.rules) {

@@ -43,6 +43,9 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
         (None, _) => exercise::verify(text)?,
     };
     writeln!(out, "{}: solved", own.as_ref().map_or(exercise.key, Assignment::name))?;
+    if let Some(student) = exercise::student_in(text) {
+        writeln!(out, "  for    {}", output::harmless(&student))?;
+    }
     write_grade(&exercise, &grade, &mut out)?;
     for step in &inputs {
         writeln!(out, "  by     {}", serde_json::to_string(step)?)?;
@@ -82,15 +85,16 @@ pub fn assignment(source: &str) -> Result<Assignment> {
 fn graded(text: &str, own: Option<Assignment>, out: &mut dyn Write) -> Result<ExitCode> {
     let link = link::decode(text)?;
     let found = own.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
-    let Some(assignment) = found.filter(|found| found.exercise().scenario.runs_like(&link.scenario)) else {
+    let Some((exercise, assignment)) = found.and_then(|found| Some((found.exercise_in(&link.scenario)?, found))) else {
         bail!("the link's scenario belongs to no exercise: start from an exercise's own link, and give inputs by hand");
     };
-    let exercise = assignment.exercise();
+    let exercise = &exercise;
     let grade = exercise.grade(link.inputs()).map_err(|foul| anyhow::anyhow!("{}: {foul}", exercise.key))?;
     let solved = grade.is_solved(exercise);
     writeln!(out, "{}: {}", exercise.key, if solved { "solved" } else { "not solved yet" })?;
     write_grade(exercise, &grade, out)?;
-    if solved {
+    // The code of a student's own seed needs the student's id, which a link does not have.
+    if solved && exercise.scenario.seed == assignment.exercise().scenario.seed {
         let code = assignment.code(link.inputs()).context("it is solved")?;
         writeln!(out, "  code   {code}")?;
     }

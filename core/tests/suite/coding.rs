@@ -1,11 +1,9 @@
-//! Code exercises: the built-in ones with their solutions, and what the judge refuses.
+//! Code exercises: their files, and what the judge refuses.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "script")]
 
-use std::fs;
-use std::path::Path;
-use switchyard::exercise::{Assignment, CODE_EXERCISES, Judge, Judged};
+use switchyard::exercise::{Assignment, CODE_EXERCISES, Judged};
 use switchyard::script::Script;
 
 const OWN: &str = "task: Place them.
@@ -25,32 +23,24 @@ fn judged(file: &str, source: &str, seeds: &[u64]) -> Judged {
     Assignment::parse(file).unwrap().coding().unwrap().judge(&Script::new(source), seeds).remove(0)
 }
 
-/// `ROUNDS=200` tries so many sets of unseen seeds, which is worth doing when an exercise's bounds change.
 #[test]
-fn each_solution_passes_with_shown_and_unseen_seeds_and_each_start_fails() {
-    switchyard::script::install();
-    let rounds = std::env::var("ROUNDS").map_or(2, |rounds| rounds.parse().unwrap());
-    let mut wrong = Vec::new();
+fn each_has_its_words_in_both_languages() {
     for (key, _) in CODE_EXERCISES {
         let assignment = Assignment::parse(key).unwrap();
-        let (file, coding) = (assignment.file(), assignment.coding().unwrap());
+        let file = assignment.file();
         let mut words =
             [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.tests.iter().map(|it| &it.say));
         assert!(words.all(|words| words.say("en") != words.say("zh")) && assignment.link() == *key, "{key}");
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/solutions/{key}.rhai"));
-        let solution = Script::new(&fs::read_to_string(path).unwrap());
-        for seeds in (1..=rounds).map(|round| coding.seeds_from(round * 1_000)).chain([coding.seeds()]) {
-            let judge = Judge::new(coding, &seeds);
-            let failed = judge.judge(&solution).into_iter().filter(|test| !test.passed);
-            wrong.extend(failed.map(|test| format!("{key}: the solution fails: {test:?}")));
-            let start = judge.judge(&coding.start());
-            let has_run = seeds != coding.seeds() || start.iter().all(|test| test.fault.is_none());
-            if start.iter().all(|test| test.passed) || !has_run {
-                wrong.push(format!("{key}: the start should run and fail: {start:?}"));
-            }
-        }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn seeds_go_round_the_variants() {
+    let varied = Assignment::parse(&format!("{OWN}\nvariants: [[nodes.0.count=3], [nodes.0.count=4]]")).unwrap();
+    let coding = varied.coding().unwrap();
+    let counts = coding.seeds_from(1_000).into_iter().map(|seed| coding.scenario(&coding.start(), seed).nodes[0].count);
+    assert_eq!(counts.map(usize::from).sum::<usize>(), 2 + 3 + 4);
+    assert_ne!(varied.name(), Assignment::parse(OWN).unwrap().name());
 }
 
 #[test]
@@ -99,6 +89,8 @@ fn a_wrong_file_is_refused() {
         ("max: 1.0,", "", "needs min or max"),
         ("max: 1.0,", "min: 2, max: 1,", "needs min or max"),
         ("all.wait.mean", "all.wiat.mean", "wiat"),
+        ("as-is}", "as-is, guard: true}", "is no guard"),
+        ("seeds: 3", "seeds: 1\nvariants: [[seed=2]]", "more seeds than variants"),
         ("as-is", "best_fti", "best_fit"),
     ] {
         let error = Assignment::parse(&OWN.replace(right, wrong)).unwrap_err();

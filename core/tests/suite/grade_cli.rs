@@ -91,7 +91,7 @@ fn the_text_of_a_student_stays_text() {
     let printed = |format| grade(&folder, &["write-queues", "=1+1&.rhai", "missing.rhai", "--format", format]).1;
     let [table, csv, xml] = ["text", "csv", "junit"].map(printed);
     assert!(table.contains("</failure>") && !table.contains('\x1b') && !table.contains("\nforged"), "{table}");
-    assert!(csv.contains("\n'=1+1&.rhai,0,1,0,") && csv.contains("\nmissing.rhai,0,1,0,"), "{csv}");
+    assert!(csv.contains("\n'=1+1&.rhai,0,1,0,") && csv.contains("\nmissing.rhai,,1,,"), "{csv}");
     let document = roxmltree::Document::parse(&xml).unwrap();
     let failure = document.descendants().find(|node| node.has_tag_name("failure")).unwrap();
     assert!(failure.attribute("message").unwrap().contains("</failure>&"), "{xml}");

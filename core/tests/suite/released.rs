@@ -52,6 +52,8 @@ fn word(value: &Value, key: &str) -> String {
 
 #[test]
 fn links_open_where_they_did() {
+    #[cfg(feature = "script")]
+    switchyard::script::install();
     for link in releases().iter().flat_map(|release| json(&release.join("links.json"))) {
         let name = word(&link, "name");
         let read = link::decode(&word(&link, "link")).unwrap_or_else(|error| panic!("{name}: {error}"));

@@ -85,10 +85,25 @@ fn sheets_and_answers_are_pages_apart() {
 }
 
 #[test]
+fn the_header_of_a_roster_gets_no_sheet_and_moves_none() {
+    let sheets = |students: &str| {
+        let mut options = switchyard::homework::HomeworkOptions::default();
+        (options.table, options.students) = ("A 0 8, B 1 4, C 2 9".to_owned(), students.to_owned());
+        switchyard::homework::Homework::new(&options)
+            .unwrap()
+            .sheets()
+            .iter()
+            .map(ToString::to_string)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(sheets("ID,Name\nStudent 2"), sheets("Student 1\nStudent 2")[1..]);
+}
+
+#[test]
 fn the_class_is_a_table_or_a_gradebook() {
     let code = include_str!("../../../tests/released/1/codes.txt").lines().nth(4).unwrap();
     let text = format!("A\u{e9}\t{code}\nB\t{}\n", &code[..40]);
-    assert_eq!(good("class --format gradebook", &text), "Student,log,Solved\nA\u{e9},1,1\nB,0,0\n");
+    assert_eq!(good("class --format gradebook", &text), "Student,log,Solved\nA\u{e9},1,1\nB,,\n");
     let table = good("class", &text);
     assert!(table.contains("code cut or changed") && table.contains("Valid codes: 1 of 2."), "{table}");
     assert_eq!(call("class", "A\n").0, 1);

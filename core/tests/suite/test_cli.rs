@@ -5,6 +5,7 @@
 mod examples;
 mod clocks;
 mod bad;
+mod mistakes;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -89,6 +89,7 @@ struct Counts {
     rejected: u64,
     requeued: u64,
     preempted: u64,
+    slices_ended: u64,
     fenced: u64,
     moved: u64,
     offices: u64,

@@ -9,6 +9,7 @@ hints:
     zh: "运行一开始就更换负载均衡算法，紧接着移除节点。十四个节点仍用随机选择时，平均周转时间会超过上限的两倍。"
 scenario: sixteen-queues
 set: ["workload.0.limit=4000", "until=340s", "expect={}"]
+student_seeds: [101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112]
 may: [set_balance, remove_node]
 inputs_max: 3
 reach:

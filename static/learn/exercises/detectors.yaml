@@ -16,6 +16,7 @@ scenario:
     balance: least_connections
     detect: {fixed_timeout: {timeout: 4s}}
   network: {latency: {exponential: {mean: 100ms}}}
+student_seeds: [101, 102, 103, 104, 105, 106, 107, 108, 110, 111, 112, 113]
 may: [crash, restart, isolate, heal]
 inputs_max: 4
 reach:

@@ -9,6 +9,7 @@ hints:
     zh: "可以手动让选举计时器超时。同时有足够多的候选人时，剩下的票就不够任何一个候选人得到多数。"
 scenario: first-election
 set: ["until=6s", "expect={}"]
+student_seeds: [103, 109, 110, 114, 115, 119, 120, 121, 122, 127, 130, 131]
 may: [timeout, crash, restart]
 inputs_max: 4
 reach:

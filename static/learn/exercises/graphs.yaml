@@ -23,6 +23,7 @@ scenario:
         stages:
           - {name: map, tasks: 24, service: {uniform: {low: 9s, high: 11s}}}
           - {name: reduce, tasks: 5, service: {uniform: {low: 9s, high: 11s}}}
+student_seeds: [101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112]
 may: [remove_node]
 inputs_max: 1
 reach:

@@ -19,6 +19,7 @@ scenario:
   workload:
     - {class: requests, arrivals: {poisson: {rate: 12}}, service: {exponential: {mean: 300ms}}, keys: {count: 50, skew: 1.2}}
   policies: {queue: fcfs, balance: ring_hash}
+student_seeds: [102, 103, 104, 105, 106, 107, 109, 110, 111, 112, 113, 114]
 may: [set_balance]
 inputs_max: 1
 end:

@@ -9,6 +9,7 @@ hints:
     zh: "n3 宕机期间任务仍在不断到达。早一点让它宕机，等几秒，再让它恢复。"
 scenario: transfer
 set: ["script=[{at: 10ms, timeout: n1}]", "expect={}", "title=Three control nodes, one log", "summary=Three control nodes keep one log while four workers run tasks; n1 leads."]
+student_seeds: [101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112]
 may: [crash, restart, isolate, heal]
 inputs_max: 2
 reach:

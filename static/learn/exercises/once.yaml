@@ -9,6 +9,7 @@ hints:
     zh: "在工作节点运行任务时暂停它，等任务分配给其他节点后再恢复它。然后让领导者宕机即可。"
 scenario: leader-crash
 set: ["script=[]", "expect={}", "title=Four workers and three control nodes", "summary=Three control nodes keep one ledger while four workers run tasks. Nothing fails by itself."]
+student_seeds: [104, 110, 117, 122, 124, 127, 130, 132, 133, 139, 142, 147]
 may: [crash, restart, pause, resume]
 inputs_max: 4
 reach:

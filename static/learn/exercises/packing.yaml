@@ -9,6 +9,7 @@ hints:
     zh: "能留出整个空闲节点的算法对大任务有利，这样的算法不止一种。比较它们的其他指标，再决定实际会用哪一种。"
 scenario: packing-worst-fit
 set: ["expect={}"]
+student_seeds: [109, 113, 114, 121, 122, 127, 130, 151, 157, 158, 159, 161]
 may: [set_place]
 inputs_max: 1
 end:

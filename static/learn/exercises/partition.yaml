@@ -9,6 +9,7 @@ hints:
     zh: "要让旧领导者收不到新领导者的消息。先隔离旧领导者，等其他节点选出新的，再恢复网络。"
 scenario: partition
 set: ["script=[{at: 10ms, timeout: n1}]", "expect={}", "title=Five control nodes, led by n1", "summary=Five control nodes keep one log while four workers run tasks; n1 leads."]
+student_seeds: [101, 102, 103, 104, 105, 106, 107, 108, 109, 110, 111, 112]
 may: [partition, isolate, heal, pause, resume]
 inputs_max: 2
 reach:

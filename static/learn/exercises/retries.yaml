@@ -15,6 +15,7 @@ scenario:
   policies:
     client: {timeout: 1500ms}
     retry: {fixed: {attempts: 2, base: 0}}
+student_seeds: [101, 102, 103, 104, 105, 106, 107, 108, 109, 111, 112, 113]
 may: [pause, resume, set_queue]
 inputs_max: 4
 reach:

@@ -1,3 +1,4 @@
+version: 2
 title: {en: "Finish together", zh: "同时完成"}
 task:
   en: "A, B and C arrive at 15 s with tickets in the ratio 1 : 3 : 6, and work in the same ratio. With exact shares they all finish at 55 s. Choose a scheduler that comes within 5 s of that, with at most 120 preemptions."
@@ -22,4 +23,4 @@ inputs_max: 1
 end:
   - when: "classes.A.turnaround.max >= 35 and classes.B.turnaround.max >= 35 and classes.C.turnaround.max >= 35"
     say: {en: "All 3 tasks finish, and none before 50 s", zh: "3 个任务都完成，且都不早于第 50 秒"}
-  - {when: "tally.preempted <= 120", say: {en: "There are at most 120 preemptions", zh: "抢占不超过 120 次"}}
+  - {when: "tasks.interrupted <= 120", say: {en: "There are at most 120 preemptions", zh: "抢占不超过 120 次"}}

@@ -1,3 +1,4 @@
+version: 2
 title:
   en: "Urgent tasks overtake patient ones"
   zh: "紧急任务不断插到不急的任务前面"
@@ -16,3 +17,5 @@ end:
     say: {en: "No patient task waits 90 seconds", zh: "没有不急的任务等待满 90 秒"}
   - when: classes.urgent.wait.max < 60
     say: {en: "No urgent task waits 60 seconds", zh: "没有紧急任务等待满 60 秒"}
+  - when: classes.urgent.wait.mean < 22.3
+    say: {en: "Urgent tasks keep a lead: they wait less than 22.3 s on average, against 23.2 s without priorities", zh: "紧急任务仍然领先：平均等待不到 22.3 秒，而不分优先级时是 23.2 秒"}

@@ -1,3 +1,4 @@
+version: 2
 title: {en: "Find the time slice", zh: "选择时间片"}
 task:
   en: "Five tasks of 8 s arrive together at 15 s. Choose round robin and a slice so that every task starts within 10 s, with at most 20 preemptions in all."
@@ -26,4 +27,4 @@ inputs_max: 1
 end:
   - {when: "tally.completed >= 5", say: {en: "All 5 tasks are done", zh: "5 个任务全部完成"}}
   - {when: "all.response.max <= 10", say: {en: "Every task starts within 10 s of its arrival", zh: "每个任务的响应时间都不超过 10 秒"}}
-  - {when: "tally.preempted <= 20", say: {en: "There are at most 20 preemptions", zh: "抢占不超过 20 次"}}
+  - {when: "tasks.interrupted <= 20", say: {en: "There are at most 20 preemptions", zh: "抢占不超过 20 次"}}

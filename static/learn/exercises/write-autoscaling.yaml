@@ -2,8 +2,8 @@ title:
   en: "Write an autoscaler"
   zh: "编写自动扩缩容器"
 task:
-  en: "The load rises and then falls, and a replica takes 30 s to start. This script follows the backlog, so it orders far too many and drops them again. Keep the waits short with fewer replicas, and give them back at the end."
-  zh: "负载先升后降，而副本启动需要 30 秒。这个脚本紧跟积压量，所以一会儿申请过多，一会儿又全部撤掉。请用较少的副本保持较短的等待，并在最后归还多余的副本。"
+  en: "The load rises and falls, by how much and when differs from seed to seed, and a replica takes 30 s to start. This script follows the backlog, so it orders far too many and drops them again. Keep the waits short with fewer replicas."
+  zh: "负载有升有降，幅度和时机随种子而变，而副本启动需要 30 秒。这个脚本紧跟积压量，所以一会儿申请过多，一会儿又全部撤掉。请用较少的副本保持较短的等待。"
 hints:
   - en: "The backlog keeps growing while replicas start. metrics.busy, the number of requests being served, does not. Add headroom to it."
     zh: "副本启动期间，积压量还会继续增长；而正在处理的请求数 metrics.busy 不会。在它的基础上留出余量。"
@@ -14,7 +14,7 @@ scenario:
   title: Write an autoscaler
   seed: 1
   until: 6m
-  nodes: [{count: 3, cpu: 8}]
+  nodes: [{count: 5, cpu: 8}]
   workload:
     - class: requests
       arrivals: {diurnal: {rate: 1.2, swing: 0.8, period: 8m}}
@@ -24,7 +24,10 @@ scenario:
   policies: {balance: least_connections}
   autoscale:
     services:
-      - {service: web, class: requests, max: 24, metric: backlog, target: 1, down: {window: 0}}
+      - {service: web, class: requests, max: 40, target: 60, down: {window: 0}}
+variants:
+  - [workload.0.arrivals.diurnal.period=12m, workload.0.arrivals.diurnal.rate=2, workload.0.arrivals.diurnal.swing=0.9]
+  - [workload.0.arrivals.diurnal.period=5m, workload.0.arrivals.diurnal.swing=0.4]
 at: 3m
 write: autoscaler
 start: |
@@ -33,11 +36,10 @@ start: |
   }
 tests:
   - metric: all.wait.p90
-    max: 2
-    say: {en: "9 of 10 requests wait at most 2 s", zh: "九成请求的等待时间不超过 2 秒"}
-  - metric: autoscalers.web.peak
-    max: 16
-    say: {en: "There are never more than 16 replicas", zh: "副本数始终不超过 16"}
-  - metric: autoscalers.web.replicas
-    max: 6
-    say: {en: "At the end there are at most 6 replicas", zh: "结束时副本数不超过 6"}
+    max: 3
+    say: {en: "9 of 10 requests wait at most 3 s", zh: "九成请求的等待时间不超过 3 秒"}
+  - metric: autoscalers.web.mean_replicas
+    max: 1.3
+    reference: as-is
+    guard: true
+    say: {en: "On average there are at most 1.3 times as many replicas as under a utilisation target of 60 %", zh: "平均副本数至多是目标利用率为 60% 时的 1.3 倍"}

@@ -17,6 +17,7 @@ scenario:
     - {class: short, limit: 10, arrivals: {deterministic: {every: 1ms}}, service: {uniform: {low: 1s, high: 4s}}}
     - {class: long, limit: 2, start: 20ms, arrivals: {deterministic: {every: 1ms}}, service: {uniform: {low: 8s, high: 12s}}}
   policies: {binding: late, queue: fcfs, place: first_fit}
+variants: [[workload.1.start=2500us], [workload.1.start=5500us]]
 at: 8s
 write: queue
 start: |

@@ -36,6 +36,7 @@ tests:
     min: 0.9
     max: 1.1
     reference: {stride: {quantum: 200ms}}
+    guard: true
     say: {en: "The turnaround time of B is within 10 % of that under stride scheduling", zh: "B 的周转时间与步长调度相差不超过 10%"}
   - metric: classes.C.turnaround.max
     min: 0.9

@@ -31,6 +31,6 @@ tests:
     reference: sjf
     say: {en: "The mean wait is within 1 % of that of shortest job first", zh: "平均等待时间比短作业优先至多长 1%"}
   - metric: all.wait.mean
-    max: 1.01
+    max: 1.001
     reference: srtf
-    say: {en: "The mean wait is within 1 % of that of shortest remaining time first", zh: "平均等待时间比最短剩余时间优先至多长 1%"}
+    say: {en: "The mean wait is within 0.1 % of that of shortest remaining time first", zh: "平均等待时间比最短剩余时间优先至多长 0.1%"}

@@ -16,8 +16,8 @@ scenario:
   until: 5m
   nodes: [{name: worker}]
   workload:
-    - {class: urgent, priority: 1, limit: 60, arrivals: {uniform: {low: 800ms, high: 1200ms}}, service: {uniform: {low: 800ms, high: 1s}}}
-    - {class: patient, priority: 9, limit: 20, arrivals: {uniform: {low: 2s, high: 4s}}, service: {uniform: {low: 800ms, high: 1s}}}
+    - {class: urgent, priority: 1, limit: 60, arrivals: {uniform: {low: 800ms, high: 1200ms}}, service: {uniform: {low: 950ms, high: 1100ms}}}
+    - {class: patient, priority: 9, limit: 15, arrivals: {uniform: {low: 3s, high: 5s}}, service: {uniform: {low: 800ms, high: 1s}}}
   policies: {queue: priority}
 at: 45s
 write: queue
@@ -27,9 +27,10 @@ start: |
   }
 tests:
   - metric: classes.patient.wait.max
-    max: 25
-    say: {en: "No patient task waits more than 25 s", zh: "不急的任务等待都不超过 25 秒"}
+    max: 42
+    say: {en: "No patient task waits more than 42 s", zh: "不急的任务等待都不超过 42 秒"}
   - metric: classes.urgent.wait.mean
-    max: 0.85
+    max: 0.9
     reference: fcfs
-    say: {en: "Urgent tasks wait at least 15 % less than under first come, first served", zh: "紧急任务的平均等待时间比先来先服务至少短 15%"}
+    guard: true
+    say: {en: "Urgent tasks wait at least 10 % less than under first come, first served", zh: "紧急任务的平均等待时间比先来先服务至少短 10%"}

@@ -28,7 +28,8 @@ tests:
   - metric: all.response.max
     max: 8
     say: {en: "Every task starts within 8 s of its arrival", zh: "每个任务的响应时间都不超过 8 秒"}
-  - metric: tally.preempted
+  - metric: tasks.interrupted
     max: 1.5
     reference: {round_robin: {quantum: 1s}}
+    guard: true
     say: {en: "There are at most 1.5 times as many preemptions as with slices of 1 s", zh: "抢占次数至多是时间片为 1 秒时的 1.5 倍"}

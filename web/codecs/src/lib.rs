@@ -1,4 +1,4 @@
-//! The encoders that the site's scripts use, as a wasm program of its own. `static/codecs/codecs.d.ts` declares them.
+//! The codecs that the site's scripts use, as a wasm program of its own. `static/codecs/codecs.d.ts` declares them.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -8,3 +8,10 @@ mod zip;
 
 pub use self::gif::Gif;
 pub use self::zip::Zip;
+use wasm_bindgen::prelude::{JsError, wasm_bindgen};
+
+/// The text of what a course system has exported: a table in any encoding, a workbook, or an archive of submissions.
+#[wasm_bindgen(js_name = classText)]
+pub fn class_text(bytes: &[u8]) -> Result<String, JsError> {
+    switchyard_office::class_text(bytes).map_err(|error| JsError::new(&format!("{error:#}")))
+}

@@ -35,6 +35,8 @@ pub struct EmbedOptions {
     pub scenario: String,
     /// The exercise that it is for: a key, a link, or the text of a file.
     pub exercise: Option<String>,
+    /// The id that its codes carry; empty where the student types it.
+    pub student: Option<String>,
     /// The moment that it begins with.
     pub at: Option<Time>,
     /// Whether time passes from the start.
@@ -98,6 +100,7 @@ impl EmbedOptions {
             embed,
             scenario: value("scenario")?.unwrap_or_default(),
             exercise: value("exercise")?,
+            student: value("student")?,
             at,
             autoplay: is("autoplay", false)?,
             theme,
@@ -114,6 +117,7 @@ impl EmbedOptions {
         let all = [
             ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
             ("exercise", self.exercise.clone()),
+            ("student", self.student.clone()),
             ("views", (views != "stage").then_some(views)),
             ("at", self.at.map(|at| at.to_string())),
             ("autoplay", self.autoplay.then(|| "true".to_owned())),
@@ -149,7 +153,8 @@ impl EmbedOptions {
             let followed = share::read(&self.scenario)?;
             (followed.player, followed.shown)
         } else {
-            let (config, at) = match self.exercise.as_deref().map(Assignment::parse).transpose()? {
+            let found = self.exercise.as_deref().map(Assignment::parse).transpose()?;
+            let (config, at) = match found.map(|found| found.for_student(self.student.as_deref().unwrap_or_default())) {
                 Some(found) => (found.exercise().scenario.clone().into(), found.file().at),
                 None => (self.config()?, Time::ZERO),
             };

@@ -135,6 +135,7 @@ fn alone(options: &Options, player: &mut Player, at: Time, request: &Request, sv
         embed: Embed::of(request.kind),
         scenario,
         exercise: None,
+        student: None,
         at: known.map(|_| session.now()),
         autoplay: false,
         theme: (request.colour_scheme == ColourScheme::Dark).then_some(Theme::Dark),

@@ -53,6 +53,7 @@ pub fn describe(command: &Command) -> String {
         | Command::ShowPane(_)
         | Command::ReadFailed(..)
         | Command::Reset
+        | Command::SetStudent(_)
         | Command::LinkToPlayground(_)
         | Command::LinkCopied(_)
         | Command::SwitchLanguage

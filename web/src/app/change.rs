@@ -23,7 +23,7 @@ use switchyard_picture::player::Player;
 use switchyard_picture::share::LONGEST;
 use switchyard_picture::text::{Text, TranslateError as _};
 use switchyard_picture::theme::Theme;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
 /// The fragment that leads to the table of jobs.
@@ -155,6 +155,7 @@ impl App {
             Command::Columns(request) => self.change_columns(cx, request),
             Command::ReadFailed(name, detail) => self.refuse_file(&name, &detail),
             Command::Reset => self.begin_again(),
+            Command::SetStudent(id) => self.set_student(&id),
             Command::Saved(request) => self.change_kept(cx, request),
             Command::Database(request) => self.change_database(cx, request),
 
@@ -343,13 +344,8 @@ impl App {
                 return;
             }
         };
-        let emit = self.emit.clone();
-        match browser::copy(&address::link(&fragment)) {
-            Some(written) => {
-                spawn_local(async move { emit.emit(Command::LinkCopied(JsFuture::from(written).await.is_ok())) })
-            }
-            None => emit.emit(Command::LinkCopied(false)),
-        }
+        let (emit, is_copied) = (self.emit.clone(), browser::copied(&address::link(&fragment)));
+        spawn_local(async move { emit.emit(Command::LinkCopied(is_copied.await)) });
     }
 
     /// Lets the address follow once things are calm.

@@ -11,6 +11,7 @@ use crate::widgets::knob::knob;
 use crate::{address, browser, crash_box};
 use gloo_events::EventListener;
 use std::rc::Rc;
+use switchyard::exercise::Assignment;
 use switchyard::ids::Seq;
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::talk::{Order, events};
@@ -38,7 +39,7 @@ pub fn first(ui: &mut Ui) -> Option<(Player, Embedding)> {
 }
 
 fn begun(ui: &mut Ui) -> (Player, Embedding) {
-    let wanted = address::wanted();
+    let wanted = address::wanted().map(|wanted| EmbedOptions { student: Some(address::student()), ..wanted });
     let opened = wanted.and_then(|wanted| wanted.open().map(|opened| (opened, wanted)));
     let ((player, shown), wanted) = match opened {
         Ok(opened) => opened,
@@ -127,6 +128,16 @@ impl App {
         }
     }
 
+    /// Begins the exercise anew, since an id chooses its seed.
+    pub(super) fn set_student(&mut self, id: &str) {
+        address::set_student(id);
+        if let Some(wanted) = &mut self.embedding.wanted {
+            wanted.student = Some(id.to_owned());
+        }
+        self.ui_mut().task = self.ui.task.as_ref().map(|task| Rc::new(Task::for_student((*task.assignment).clone())));
+        self.begin_again();
+    }
+
     /// Begins an exercise, paused at its moment.
     pub(super) fn begin_task(&mut self, task: Task) {
         if self.player.load(task.scenario().clone()).is_ok() {
@@ -185,6 +196,7 @@ impl App {
         let seen = graded.as_ref().unwrap_or(&task).seen(self.frame.view.now, self.frame.at_end());
         let Some(graded) = seen.or(graded) else { return };
         if let Some(code) = graded.code() {
+            graded.remember(code);
             if self.ui.embed.is_some() {
                 talk::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
             } else {
@@ -197,16 +209,16 @@ impl App {
     /// Where the run can be looked at in full.
     pub(super) fn outside(&self) -> String {
         let run = share::fragment_of(&self.player, &self.ui);
-        // The playground knows a built-in exercise by its scenario, a teacher's and a code exercise by the address alone.
-        match self.ui.task.as_ref().filter(|task| task.assignment.is_own() || task.assignment.coding().is_some()) {
-            Some(task) if !task.assignment.is_own() => {
-                format!("{}#{run}", address::of_exercise(task.assignment.name()))
-            }
-            Some(task) => match address::of_exercise(&task.assignment.link()) {
-                long if long.contains('#') => long,
-                short => format!("{short}#{run}"),
-            },
-            None => address::playground(&run),
+        // The playground knows a built-in exercise by its scenario; any other, and the student, by the address alone.
+        let is_addressed = |it: &&Assignment| it.is_own() || it.coding().is_some() || it.student().is_some();
+        let Some(assignment) = self.ui.task.as_ref().map(|task| &*task.assignment).filter(is_addressed) else {
+            return address::playground(&run);
+        };
+        let exercise = if assignment.is_own() { assignment.link() } else { assignment.exercise().key.to_owned() };
+        let student = assignment.student().map(|id| format!("&student={}", js_sys::encode_uri_component(id)));
+        match address::of_exercise(&exercise) + &student.unwrap_or_default() {
+            long if long.contains('#') => long,
+            short => format!("{short}#{run}"),
         }
     }
 }

@@ -296,7 +296,7 @@ impl EmbedDialog {
             None => (self.run().to_owned(), None),
         };
         let Self { embed, autoplay, theme, lang, .. } = *self;
-        EmbedOptions { embed, scenario, exercise: None, at, autoplay, theme, lang }
+        EmbedOptions { embed, scenario, exercise: None, student: None, at, autoplay, theme, lang }
     }
 
     /// The same where everything has to be inside.

@@ -16,6 +16,7 @@ use crate::state::{Command, Scene};
 use crate::widgets::dialog::Leaf;
 use crate::widgets::stylesheet::Stylesheet;
 use draft::{CapturedRun, Draft, Finding, Line};
+use gloo_events::EventListener;
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
 use switchyard::scenario::{Scenario, from_text, to_yaml};
@@ -27,7 +28,8 @@ use switchyard_picture::script::scripted_role;
 use switchyard_picture::still;
 use switchyard_picture::text::Text;
 use switchyard_picture::views::Embed;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen::JsCast as _;
+use web_sys::HtmlElement;
 use yew::{Component, Context, Html, classes, html};
 
 /// Where the browser keeps the form.
@@ -66,6 +68,8 @@ pub struct Maker {
     roles: Vec<Role>,
     made: Result<(Assignment, Finding), String>,
     said: String,
+    /// Ends the edit of a field before a reload, so that it is kept too.
+    _leaving: Option<EventListener>,
 }
 
 impl Component for Maker {
@@ -89,12 +93,9 @@ impl Component for Maker {
             }
             Msg::Save => self.said = save::text(&self.yaml(), FILE).err().unwrap_or_default(),
             Msg::Copy(text) => {
-                let (written, lang) = (browser::copy(&text), scene.ui.lang);
+                let (is_copied, lang) = (browser::copied(&text), scene.ui.lang);
                 cx.link().send_future(async move {
-                    let is_copied = match written {
-                        Some(written) => JsFuture::from(written).await.is_ok(),
-                        None => false,
-                    };
+                    let is_copied = is_copied.await;
                     Msg::Said(
                         lang.translate(if is_copied { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned(),
                     )
@@ -139,7 +140,9 @@ impl Maker {
         let names = scenario.as_ref().map(Scenario::names);
         let actions = names.as_ref().map(offers::actions).unwrap_or_default();
         let conditions = names.as_ref().map(offers::conditions).unwrap_or_default().into();
-        Self { made: draft.made(scene.ui.lang), draft, actions, conditions, roles, said: String::new() }
+        let end_edit = |_: &_| _ = browser::focused().map(|field| field.unchecked_into::<HtmlElement>().blur());
+        let _leaving = browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
+        Self { made: draft.made(scene.ui.lang), draft, actions, conditions, roles, said: String::new(), _leaving }
     }
 
     fn edit(&mut self, scene: &Scene, edit: impl FnOnce(&mut Draft)) {
@@ -160,6 +163,7 @@ impl Maker {
         let (key, finding) = match &self.made {
             Err(lack) => ("lacking", lack.clone()),
             Ok((_, Finding::Idle)) => ("idle", said(Text::MakeIdle, Text::MakeCodeIdle)),
+            Ok((_, Finding::Trivial(source))) => ("idle", scene.fill(Text::MakeCodeTrivial, &[source])),
             Ok((_, Finding::Solved)) => ("solved", said(Text::MakeSolved, Text::MakeCodeSolved)),
             Ok((_, Finding::Untried)) => ("untried", said(Text::MakeUntried, Text::MakeCodeUntried)),
             Ok((assignment, Finding::Answer(place, at))) => {
@@ -208,6 +212,7 @@ impl Maker {
             embed: Embed::STAGE,
             scenario: String::new(),
             exercise: Some(assignment.link()),
+            student: None,
             at: None,
             autoplay: false,
             theme: None,

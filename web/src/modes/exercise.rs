@@ -6,16 +6,18 @@
 mod deeds;
 mod prediction;
 
-use crate::browser;
 use crate::state::exercise::{Mark, Task};
 use crate::state::{Command, Scene};
+use crate::widgets::draft::Draft;
+use crate::{address, browser};
 use prediction::Prediction;
 use switchyard::exercise::RuleViolation;
 use switchyard_picture::numbers::stamp;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::exercise::label;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use yew::{Html, classes, html};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlInputElement;
+use yew::{Event, Html, TargetCast as _, classes, html};
 
 /// The exercise beside the figure.
 pub fn beside(scene: &Scene, task: &Task) -> Html {
@@ -40,12 +42,16 @@ pub fn beside(scene: &Scene, task: &Task) -> Html {
                 <h2>{ scene.translate(Text::TaskTitle) }</h2>
                 <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.translate(Text::TaskAgain) }</button>
             </header>
-            <p>{ file.task.say(tag) }</p>
+            <div class="say">
+                <p>{ file.task.say(tag) }</p>
+                { student(scene, task) }
+                if let Some(code) = task.earlier_code().filter(|_| task.inputs.is_empty()) { { solved(scene, Text::SolvedEarlier, &code) } }
+            </div>
             <ol class="goals">
                 { for goals.iter().zip(file.goals()).map(|(mark, words)| goal(scene, *mark, words.said(tag))) }
             </ol>
             if let Some(code) = task.code() {
-                { solved(scene, code) }
+                { solved(scene, Text::Solved, code) }
             } else {
                 if let Some(foul) = foul { <p class="bad" role="status" data-testid="task-foul">{ foul }</p> }
                 { deeds::deeds(scene, exercise, task.inputs.len()) }
@@ -75,23 +81,40 @@ fn goal(scene: &Scene, mark: Mark, words: &str) -> Html {
     }
 }
 
-fn solved(scene: &Scene, code: &str) -> Html {
-    let copy = {
-        let (emit, code, said) = (scene.emit.clone(), code.to_owned(), scene.translate(Text::QuoteCopied));
-        move |_| {
-            let Some(written) = browser::copy(&code) else { return };
-            let emit = emit.clone();
-            spawn_local(async move {
-                if JsFuture::from(written).await.is_ok() {
-                    emit.emit(Command::ShowNote(said));
-                }
-            });
-        }
+/// The student's id: as a field where the address asks for one.
+fn student(scene: &Scene, task: &Task) -> Html {
+    let id = task.assignment.student().unwrap_or_default().to_owned();
+    if !address::asks_for_student() {
+        return html! { if !id.is_empty() { <small data-testid="student">{ scene.fill(Text::TaskFor, &[&id]) }</small> } };
+    }
+    let onchange = scene
+        .emit
+        .reform(|event: Event| Command::SetStudent(event.target_unchecked_into::<HtmlInputElement>().value()));
+    html! {
+        <label class="field">
+            <span>{ scene.translate(Text::TaskStudent) }</span>
+            <Draft value={id}><input type="text" maxlength="100" spellcheck="false" autocapitalize="off" data-testid="student" {onchange} /></Draft>
+        </label>
+    }
+}
+
+fn solved(scene: &Scene, heading: Text, code: &str) -> Html {
+    let (emit, lang, text) = (scene.emit.clone(), scene.ui.lang, code.to_owned());
+    let copy = move |_| {
+        let (emit, is_copied) = (emit.clone(), browser::copied(&text));
+        spawn_local(async move {
+            let is_copied = is_copied.await || browser::select_and_copy(".solved code").is_some();
+            emit.emit(Command::ShowNote(lang.translate(if is_copied {
+                Text::QuoteCopied
+            } else {
+                Text::TaskNotCopied
+            })));
+        });
     };
     html! {
         <div class="solved" role="status">
-            <p><strong>{ scene.translate(Text::Solved) }</strong></p>
-            <code data-testid="code">{ code }</code>
+            <p><strong>{ scene.translate(heading) }</strong></p>
+            <code data-testid={if heading == Text::Solved { "code" } else { "earlier-code" }}>{ code }</code>
             <button class="plain boxed" data-testid="copy-code" onclick={copy}>{ scene.translate(Text::TaskCopy) }</button>
         </div>
     }

@@ -101,6 +101,8 @@ pub enum Command {
     Share,
     /// Goes back to what a figure or an exercise began with.
     Reset,
+    /// Begins the exercise anew for the student with this id.
+    SetStudent(String),
     /// Lets this link lead to the run on the playground.
     LinkToPlayground(Element),
     /// The clipboard said whether it took the link.

@@ -1,6 +1,6 @@
 //! The exercise that a run is for, and its grade so far.
 
-use crate::browser;
+use crate::{address, browser};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard::clock::Time;
@@ -49,12 +49,17 @@ impl Task {
         Self { assignment: Rc::new(assignment), inputs: Vec::new(), outcome: None, code: None, is_seen: false }
     }
 
-    /// The exercise of a key, a link or a file.
+    /// The exercise of a key, a link or a file, for the student of the address.
     ///
     /// # Errors
     /// What is wrong with it.
     pub fn parse(text: &str) -> Result<Self, String> {
-        Assignment::parse(text).map(Self::new)
+        Assignment::parse(text).map(Self::for_student)
+    }
+
+    /// The same of an exercise that is read already.
+    pub fn for_student(assignment: Assignment) -> Self {
+        Self::new(assignment.for_student(&address::student()))
     }
 
     /// The exercise that takes place in this scenario: the present one, that of the address, or a built-in one.
@@ -63,8 +68,9 @@ impl Task {
         // The title tells an exercise from a scenario whose knob was turned to the same run.
         let is_set_in = |task: &Self| task.scenario().title == scenario.title && task.scenario().runs_like(scenario);
         let fits = |task: &Self| is_set_in(task) || task.is_attempted_in(scenario);
-        let asked = || Self::parse(&crate::address::exercise()?).ok().filter(fits);
-        let builtin = || Assignment::released(exercise::of_scenario(scenario)?).map(Self::new).filter(is_set_in);
+        let asked = || Self::parse(&address::exercise()?).ok().filter(fits);
+        let builtin =
+            || Assignment::released(exercise::of_scenario(scenario)?).map(Self::for_student).filter(is_set_in);
         present.cloned().filter(fits).or_else(asked).or_else(builtin)
     }
 
@@ -76,7 +82,23 @@ impl Task {
 
     /// Where the browser keeps the student's source.
     pub fn draft_key(&self) -> String {
-        format!("script-{}", self.assignment.name())
+        self.storage_key("script")
+    }
+
+    /// Students share computers, so each id has keys of its own.
+    fn storage_key(&self, kind: &str) -> String {
+        let student = self.assignment.student().map(|id| format!("@{id}")).unwrap_or_default();
+        format!("{kind}-{}{student}", self.assignment.name())
+    }
+
+    /// The code that this student has earned last in this browser.
+    pub fn earlier_code(&self) -> Option<String> {
+        browser::stored(&self.storage_key("code"))
+    }
+
+    /// Keeps a code over a reload, also in a figure, whose address holds no run.
+    pub fn remember(&self, code: &str) {
+        browser::store(&self.storage_key("code"), code);
     }
 
     /// What runs in it, in a few words.
@@ -120,7 +142,8 @@ impl Task {
     pub fn keep(&self, code: &str) {
         let kept = browser::stored(KEPT).and_then(|text| serde_json::from_str(&text).ok());
         let mut kept: BTreeMap<String, serde_json::Value> = kept.unwrap_or_default();
-        kept.insert(format!("{}-code", self.assignment.name()), code.into());
+        let lesson = if self.assignment.is_own() { self.assignment.name() } else { self.assignment.exercise().key };
+        kept.insert(format!("{lesson}-code"), code.into());
         browser::store(KEPT, &serde_json::to_string(&kept).unwrap_or_default());
     }
 
@@ -163,7 +186,7 @@ mod tests {
 
     #[test]
     pub(crate) fn goals_are_ticked_when_they_are_reached() {
-        let task = Task::parse("queues").unwrap();
+        let task = Task::new(Assignment::builtin("queues").unwrap());
         assert_eq!(marks(&task, 60, true), "---", "nothing was done");
         let late =
             task.graded(&from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 50s, resume: server}]").unwrap());

@@ -35,6 +35,10 @@ pub(super) fn check(calls: &[Call], work: Work) -> Part {
             part.findings.push(Finding::new("out-of-work", sentence, []).undecided());
         }
     }
+    if finals.is_empty() {
+        let sentence = "no final read was answered, so no sum was checked".to_owned();
+        part.findings.push(Finding::new("no-sum", sentence, []).undecided());
+    }
     part.findings.extend(final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));
     part.summary = format!("no final read differs from the sum of the adds, among {}", finals.len());
     part

@@ -87,8 +87,10 @@ impl<'c> Run<'c> {
             _ => transactions::strictly_serializable_by_reads(history, work),
         }?;
         let (mut anomalies, mut weakest, mut caveat) = (Vec::new(), usize::MAX, verdict.caveat);
-        for found in &verdict.findings {
-            let (finding, level) = self.finding(found);
+        let mut findings: Vec<_> = verdict.findings.iter().map(|found| self.finding(found)).collect();
+        // Cycles follow from lists that disagree, and say less about the mistake.
+        findings.sort_by_key(|(finding, _)| finding.name != "incompatible-order");
+        for (finding, level) in findings {
             if finding.rules == Rules::Maelstrom && anomalies.iter().all(|(name, _)| *name != finding.name) {
                 anomalies.push((finding.name.clone(), finding.example()));
                 weakest = weakest.min(level);

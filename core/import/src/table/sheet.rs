@@ -133,6 +133,28 @@ impl<'t> Sheet<'t> {
     }
 }
 
+/// The rows of a table of anything, each with its line. The separator is the one under which `rank` gives the first rows the
+/// highest value; `None` when that is 0.
+pub fn records(text: &str, rank: impl Fn(&[(usize, Vec<String>)]) -> usize) -> Option<Vec<(usize, Vec<String>)>> {
+    // A quote that is never closed would take all rows below into its cell.
+    let text = if text.matches('"').count() % 2 == 1 { Cow::Owned(text.replace('"', "")) } else { Cow::Borrowed(text) };
+    let rows = |separator: Separator, text: &str| -> Vec<_> {
+        let (prepared, mut line, mut counted) = (separator.prepared(text), 1, 0);
+        let numbered = |row: StringRecord| {
+            let from = row.position().map_or(counted, |position| position.byte() as usize);
+            let start = prepared.len() - prepared[from..].trim_start_matches(['\r', '\n']).len();
+            line += prepared[counted..start].matches('\n').count();
+            counted = start;
+            (!is_rule(&row)).then(|| (line, row.iter().map(str::to_owned).collect()))
+        };
+        separator.reader(&prepared).into_records().filter_map(Result::ok).filter_map(numbered).collect()
+    };
+    let ranked = [Separator::Pipe, Separator::Comma, Separator::Semicolon, Separator::Tab]
+        .map(|separator| (rank(&rows(separator, head(&text))), separator));
+    let (best, separator) = ranked.into_iter().max_by_key(|(rank, _)| *rank)?;
+    (best > 0).then(|| rows(separator, &text))
+}
+
 /// True for a text with a header that names an arrival and a length. Cells that only blanks separate could be prose.
 pub(crate) fn is_table(text: &str, with_blanks: bool) -> bool {
     let is_header = |columns: &Columns, commented: bool| !commented && columns.has("arrival") && columns.has_length();

@@ -7,7 +7,7 @@ use switchyard_history::workload::{Failure, Workload};
 /// A field's name, what it must be, and the test for that.
 type Field = (&'static str, &'static str, fn(&Value) -> bool);
 
-const RESERVED: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+pub(super) const RESERVED: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 
 /// The only field of the answer to a request of this type.
 fn field(workload: Workload, request: &str) -> Option<Field> {

@@ -66,6 +66,7 @@ fn busy(workload: Workload, nodes: usize) -> Test {
 fn isolated(model: &str, nodes: usize) -> Test {
     let mut test = busy(Workload::TxnRwRegister, nodes);
     test.checks.consistency_models = vec![Options::consistency_model(model).expect("the table names known models")];
+    test.needs_replication = nodes > 1;
     test
 }
 

@@ -6,10 +6,13 @@
 use super::generator::{Call, Operation};
 use super::host::{Event, Host, LAST, Phase};
 use super::journal::Address;
+use super::run::Sign;
 use super::{Abort, Test, answers};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use switchyard_base::clock::Time;
+use switchyard_base::hint::cut;
+use switchyard_base::rng::Rng;
 use switchyard_history::workload::{Entry, Failure, Kind, Workload};
 
 /// The most processes that touch a key of `lin-kv`, unless its group has more workers. Each one that has left an operation open
@@ -80,12 +83,16 @@ impl Host<'_> {
         }
     }
 
+    /// In an order that the seed draws: Maelstrom's rule for sets looks only at the read that is invoked last.
     pub fn read_finally(&mut self) {
         let operations: &[_] = match self.test.workload {
             Workload::Kafka => &[Operation::Crash, Operation::Rewind, Operation::Poll],
             _ => &[Operation::Read],
         };
-        for worker in self.members.len()..self.workers.len() {
+        let mut workers: Vec<_> = (self.members.len()..self.workers.len()).collect();
+        let mut rng = Rng::stream(self.script.seed, "final reads");
+        (1..workers.len()).rev().for_each(|last| workers.swap(last, rng.below(last as u64 + 1) as usize));
+        for worker in workers {
             self.workers[worker].queue.extend(operations.iter().map(|operation| (None, operation.clone())));
             self.proceed(worker);
         }
@@ -164,6 +171,18 @@ impl Host<'_> {
 
     /// An answer that nobody waits for any more is dropped.
     pub fn on_answer(&mut self, client: usize, body: Value, line: &str) -> Result<(), Abort> {
+        if !body["in_reply_to"].is_u64() {
+            self.run.note(Sign::NoReplyId, |_| {
+                format!(
+                    "An answer was dropped, because its in_reply_to is not the msg_id of a request: {}",
+                    cut(line, 300)
+                )
+            });
+        } else if body.get("msg_id").is_some_and(|id| !id.is_i64()) {
+            self.run.note(Sign::WrongMessageId, |_| {
+                format!("Maelstrom rejects an answer whose msg_id is not an integer: {}", cut(line, 300))
+            });
+        }
         let Some((worker, request)) = self.take_awaited(client, body["in_reply_to"].as_u64()) else { return Ok(()) };
         self.on_outcome(worker, request, answers::read(self.test.workload, request, body), line)
     }

@@ -85,7 +85,8 @@ impl Host<'_> {
             }
             let highest = entries.as_array().into_iter().flatten().filter_map(|entry| entry[0].as_i64()).max();
             let Some(highest) = highest else { continue };
-            self.workers[worker].positions.insert(key.clone(), highest.saturating_add(1));
+            let position = self.workers[worker].positions.entry(key.clone()).or_default();
+            *position = highest.saturating_add(1).max(*position);
             let log = self.logs.0.entry(key.clone()).or_default();
             log.polled = log.polled.max(Some(highest));
             offsets.insert(key.clone(), highest.into());

@@ -169,6 +169,16 @@ impl Host<'_> {
 }
 
 impl Effect {
+    pub(super) fn noun(&self) -> &'static str {
+        match self {
+            Self::Cut(_) => "partition",
+            Self::Kill(_) => "kill",
+            Self::Pause(_) => "pause",
+            Self::Loss => "lossy period",
+            Self::Duplicate => "duplicating period",
+        }
+    }
+
     /// The `f` of its beginning and of its end in a history.
     fn names(&self) -> [&'static str; 2] {
         match self {

@@ -1,7 +1,8 @@
 //! The operations of a run. They are drawn before it, so that a shrinker can leave some out and keep the others as they were.
 //!
 //! What depends on the run is left open: a call goes to the next free worker, the key of `lin-kv` is that of the worker's
-//! group, and a consumer of `kafka` polls from where it stands.
+//! group, and a consumer of `kafka` polls from where it stands. The keys of `kafka` and of transactions are drawn as slots, which
+//! [`Keys`] resolves when a call is made, so that a dropped call uses up no key.
 
 use super::Test;
 use serde::{Deserialize, Serialize};
@@ -77,8 +78,7 @@ impl Operation {
 
 /// In the order of time.
 pub(super) fn calls(test: &Test, seed: u64) -> Vec<Call> {
-    let pool = (0..test.key_count as u64).map(|key| (key, 0)).collect();
-    let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), values: 0, pool };
+    let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), values: 0 };
     let call = |at, operation| Call { at, worker: None, operation };
     let mut calls: Vec<_> =
         moments(test, test.rate, Rng::stream(seed, "gaps")).map(|at| call(at, generator.next())).collect();
@@ -104,8 +104,6 @@ struct Generator<'t> {
     rng: Rng,
     /// How many values were broadcast or added to the set.
     values: i64,
-    /// The keys in use, each with the number of its writes.
-    pool: Vec<(u64, u64)>,
 }
 
 impl Generator<'_> {
@@ -137,8 +135,7 @@ impl Generator<'_> {
 
     fn of_kafka(&mut self) -> Operation {
         if self.rng.below(64) == 0 {
-            let places: Vec<_> = (0..=self.rng.below(ASSIGNED_MAX)).map(|_| self.place()).collect();
-            let keys = places.into_iter().map(|place| self.pool[place].0).collect();
+            let keys = (0..=self.rng.below(ASSIGNED_MAX)).map(|_| self.slot()).collect();
             return Operation::Assign { keys, unpolled: self.rng.below(3) == 0 };
         }
         match self.step() {
@@ -148,21 +145,46 @@ impl Generator<'_> {
     }
 
     fn step(&mut self) -> (u64, Option<u64>) {
-        let place = self.place();
-        if self.rng.below(2) == 0 {
-            return (self.pool[place].0, None);
-        }
-        self.pool[place].1 += 1;
-        let (key, writes) = self.pool[place];
-        if writes >= self.test.max_writes_per_key {
-            self.pool[place] = (self.pool.iter().map(|(key, _)| key + 1).fold(0, u64::max), 0);
-        }
-        (key, Some(writes))
+        (self.slot(), (self.rng.below(2) != 0).then_some(0))
     }
 
-    /// Each place is twice as likely as the one before: a run of zero bits is half as likely for each bit more.
-    fn place(&mut self) -> usize {
-        let mut runs = std::iter::repeat_with(|| self.rng.bits().trailing_zeros() as usize);
-        runs.find_map(|run| self.pool.len().checked_sub(run + 1)).expect("the draws do not end")
+    /// Each slot is twice as likely as the one before: a run of zero bits is half as likely for each bit more.
+    fn slot(&mut self) -> u64 {
+        let mut runs = std::iter::repeat_with(|| u64::from(self.rng.bits().trailing_zeros()));
+        runs.find_map(|run| (self.test.key_count as u64).checked_sub(run + 1)).expect("the draws do not end")
+    }
+}
+
+/// The keys in use.
+pub(super) struct Keys {
+    /// For each slot its key, and the number of writes to that.
+    slots: Vec<(u64, u64)>,
+    writes_max: u64,
+}
+
+impl Keys {
+    pub fn new(test: &Test) -> Self {
+        Self { slots: (0..test.key_count as u64).map(|key| (key, 0)).collect(), writes_max: test.max_writes_per_key }
+    }
+
+    /// Gives a drawn operation its keys, and its writes their values.
+    pub fn resolve(&mut self, operation: &mut Operation) {
+        match operation {
+            Operation::Assign { keys, .. } => keys.iter_mut().for_each(|key| *key = self.slots[*key as usize].0),
+            Operation::Send { key, message } => self.step(key, Some(message)),
+            Operation::Txn(steps) => steps.iter_mut().for_each(|(key, value)| self.step(key, value.as_mut())),
+            _ => {}
+        }
+    }
+
+    fn step(&mut self, key: &mut u64, written: Option<&mut u64>) {
+        let slot = *key as usize;
+        *key = self.slots[slot].0;
+        let Some(value) = written else { return };
+        self.slots[slot].1 += 1;
+        *value = self.slots[slot].1;
+        if *value >= self.writes_max {
+            self.slots[slot] = (self.slots.iter().map(|(key, _)| key + 1).fold(0, u64::max), 0);
+        }
     }
 }

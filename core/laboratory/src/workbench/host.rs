@@ -5,12 +5,12 @@
 use super::clients::{Group, Worker};
 use super::consumer::Logs;
 use super::faults::{Health, Member};
-use super::generator::Call;
+use super::generator::{Call, Keys};
 use super::journal::Journal;
 use super::nemesis::Effect;
 use super::network::HOP;
 use super::services::Services;
-use super::{Abort, Input, Nodes, Output, Run, Script, Test};
+use super::{Abort, Input, Nodes, Notice, Output, Run, Script, Test};
 use crate::timed::{EventQueue, USUAL};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -81,6 +81,7 @@ pub(super) struct Host<'a> {
     pub clients: Vec<usize>,
     pub groups: Vec<Group>,
     pub logs: Logs,
+    keys: Keys,
     pub run: Run,
 }
 
@@ -97,7 +98,7 @@ impl<'a> Host<'a> {
     fn new(test: &'a Test, script: &'a Script, nodes: &'a mut dyn Nodes) -> Self {
         let count = test.nodes.len();
         let mut played = script.clone();
-        played.calls = Vec::new();
+        (played.calls, played.has_slots) = (Vec::new(), false);
         Self {
             test,
             script,
@@ -115,6 +116,7 @@ impl<'a> Host<'a> {
             clients: (0..count + test.concurrency).collect(),
             groups: Group::all(test),
             logs: Logs::default(),
+            keys: Keys::new(test),
             run: Run {
                 test: test.clone(),
                 script: played,
@@ -122,6 +124,9 @@ impl<'a> Host<'a> {
                 abort: None,
                 began: None,
                 ended: Time::ZERO,
+                lag: None,
+                planned: script.calls.len(),
+                signs: BTreeMap::new(),
                 journal: Journal::default(),
                 invocations: Vec::new(),
                 outages: Vec::new(),
@@ -139,7 +144,7 @@ impl<'a> Host<'a> {
             } else if let Some((at, lane, event)) = self.agenda.pop() {
                 self.now = self.now.max(at);
                 self.on_event(lane, event)?;
-                self.advance_phase();
+                self.advance_phase()?;
             }
         }
         Ok(())
@@ -189,7 +194,11 @@ impl<'a> Host<'a> {
         let start = Rng::at(self.script.seed, [u64::MAX, place as u64]).below(count as u64) as usize;
         let free = || (0..count).map(|it| (start + it) % count).find(|it| self.workers[first + it].is_free());
         let Some(worker) = worker.or_else(free) else { return };
-        self.workers[first + worker].queue.push_back((Some(*at), operation.clone()));
+        let mut operation = operation.clone();
+        if self.script.has_slots {
+            self.keys.resolve(&mut operation);
+        }
+        self.workers[first + worker].queue.push_back((Some(*at), operation));
         self.proceed(first + worker);
     }
 
@@ -199,14 +208,17 @@ impl<'a> Host<'a> {
         }
     }
 
-    fn advance_phase(&mut self) {
+    fn advance_phase(&mut self) -> Result<(), Abort> {
         let are_free = || self.workers.iter().all(Worker::is_free);
         let has_final_reads = matches!(
             self.test.workload,
             Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter | Workload::Kafka
         );
         match self.phase {
-            Phase::Initialising if self.members.iter().all(|member| member.health == Health::Up) => self.operate(),
+            Phase::Initialising if self.members.iter().all(|member| member.health == Health::Up) => {
+                self.operate();
+                self.nodes.notice(Notice::Operating)?;
+            }
             Phase::Draining if has_final_reads && are_free() => {
                 self.phase = Phase::Recovering;
                 for fault in self.faults.clone() {
@@ -217,6 +229,7 @@ impl<'a> Host<'a> {
             Phase::Draining | Phase::Final(_) if are_free() => self.phase = Phase::Over,
             _ => {}
         }
+        Ok(())
     }
 
     fn operate(&mut self) {

@@ -5,16 +5,18 @@
 
 use super::answers::quote_long_integers;
 use super::faults::Health;
-use super::host::{Event, Host};
+use super::host::{Event, Host, Phase};
 use super::journal::{Address, Delivery, MESSAGES_MAX, Sent};
 use super::nemesis::Effect;
+use super::run::Sign;
 use super::services::SERVICES;
-use super::{Abort, Input};
+use super::{Abort, Input, Notice, seconds};
 use crate::timed::USUAL;
 use serde_json::Value;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, SECOND};
-use switchyard_base::hint::short;
+use switchyard_base::hint::{cut, short};
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::Workload;
 
@@ -22,6 +24,8 @@ use switchyard_history::workload::Workload;
 pub(super) const HOP: Duration = Duration(100);
 /// The most messages of a node within a second.
 const FLOOD: u32 = 50_000;
+/// A node's messages are searched for a storm whenever it has sent so many more within a second.
+const STORM_SAMPLE: usize = 2_000;
 /// The most bytes of messages that have not arrived.
 const IN_FLIGHT_MAX: usize = 256_000_000;
 
@@ -49,7 +53,39 @@ impl Host<'_> {
             None => format!("{{\"id\":{id},{}", &line.trim()[1..]),
         };
         self.send(Address::Node(node), ends, line.into());
+        let is_busy = (self.members[node].sent.1 as usize).is_multiple_of(STORM_SAMPLE);
+        if let Some(storm) = (is_busy && !self.run.signs.contains_key(&Sign::Storm)).then(|| self.storm(node)).flatten()
+        {
+            self.nodes.notice(Notice::Storm(node, &storm))?;
+            self.run.signs.insert(Sign::Storm, storm);
+        }
         Ok(())
+    }
+
+    /// A request that makes up a twentieth of a node's latest messages, and far more than the clients have asked meanwhile.
+    fn storm(&self, node: usize) -> Option<String> {
+        let (mut repeats, mut own, mut asked) = (BTreeMap::<_, usize>::new(), 0, 0);
+        for sent in self.run.journal.messages.iter().rev() {
+            asked += usize::from(sent.from.is_client());
+            let (true, Address::Node(to)) = (sent.from == Address::Node(node), sent.to) else { continue };
+            if let Some(body) = sent.body().as_object_mut().filter(|body| !body.contains_key("in_reply_to")) {
+                body.remove("msg_id");
+                *repeats.entry((to, Value::Object(std::mem::take(body)).to_string())).or_default() += 1;
+            }
+            own += 1;
+            if own == STORM_SAMPLE {
+                break;
+            }
+        }
+        let ((to, body), count) = repeats.into_iter().max_by_key(|(_, count)| *count)?;
+        let (names, at, body) = (&self.test.nodes, seconds(self.now), cut(&body, 200));
+        (count >= (STORM_SAMPLE / 20).max(20 * asked)).then(|| {
+            format!(
+                "A message storm: by {at}, {count} of the latest {own} messages of {} were {body}, to {}. A node should pass a \
+                 value on only when it is new to it.",
+                names[node], names[to]
+            )
+        })
     }
 
     /// `src` and `dest`, or what the node did wrong.
@@ -159,9 +195,23 @@ impl Host<'_> {
 
     fn on_request(&mut self, service: usize, message: &Value) {
         let (src, request) = (message["src"].as_str().unwrap_or_default(), &message["body"]);
-        if let Some((mut answer, to)) = self.services.answer(self.now, service, src, request).zip(self.address(src)) {
-            answer["in_reply_to"] = request["msg_id"].clone();
-            self.post(Address::Service(service), to, &answer);
+        let Some(mut answer) = self.services.answer(self.now, service, src, request) else {
+            let (name, kind) = (SERVICES[service], short(&request["type"].to_string()));
+            let known = if name == "lin-tso" { "only ts" } else { "read, write and cas" };
+            return self.run.note(Sign::UnknownRequest, |_| {
+                format!("{name} does not answer the request {kind} of {src}: it has {known}.")
+            });
+        };
+        if let Some(newest) = self.services.take_passed_over().filter(|_| matches!(self.phase, Phase::Final(_))) {
+            let (key, newest) = (short(&request["key"].to_string()), short(&newest.to_string()));
+            self.run.note(Sign::StaleRead, |_| {
+                format!(
+                    "During the final reads, seq-kv gave {src} an old state of {key}, whose value was {newest} by then. It may \
+                     do so until the node has written something."
+                )
+            });
         }
+        answer["in_reply_to"] = request["msg_id"].clone();
+        self.address(src).into_iter().for_each(|to| self.post(Address::Service(service), to, &answer));
     }
 }

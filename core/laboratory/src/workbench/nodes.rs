@@ -11,6 +11,21 @@ pub trait Nodes {
     ///
     /// In virtual time an output has the time of the input that caused it, and `until` comes as soon as all nodes are idle.
     fn listen(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort>;
+
+    /// Tells of a turn in the run while it lasts.
+    fn notice(&mut self, _notice: Notice) -> Result<(), Abort> {
+        Ok(())
+    }
+}
+
+/// A turn in a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Notice<'s> {
+    /// All nodes are initialised, and the operations begin.
+    Operating,
+    /// This node sends one message over and over, as the sentence says. Only the first storm is told.
+    Storm(usize, &'s str),
 }
 
 /// What happens to a node.

@@ -1,5 +1,6 @@
 //! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on the lane of its node.
 
+use super::answers::RESERVED;
 use super::carriers::Loss;
 use super::journal::{Address, Delivery, Sent};
 use super::nemesis::Effect;
@@ -136,9 +137,13 @@ fn message(sent: &Sent, lanes: &mut Vec<String>) -> Message {
         Address::Node(lane) | Address::Client(lane) => lane,
     });
     let arrived = if let Delivery::Arrived(at) = sent.fate { Some(at.0 as i64) } else { None };
-    let label = short(sent.body()["type"].as_str().unwrap_or_default()).replace(char::is_control, " ");
+    let body = sent.body();
+    let fields = body.as_object().into_iter().flatten().filter(|(name, _)| !RESERVED.contains(&name.as_str()));
+    let fields: String = fields.map(|(name, value)| format!(" {name}={}", short(&value.to_string()))).collect();
+    let kind = short(body["type"].as_str().unwrap_or_default());
     // A message that does not arrive is drawn as a stub, which does not show whom it was for.
-    let label = if arrived.is_some() { label } else { format!("{label} → {}", lanes[to]) };
+    let receiver = if arrived.is_some() { String::new() } else { format!(" → {}", lanes[to]) };
+    let label = cut(&format!("{kind}{receiver}{fields}"), 200).replace(char::is_control, " ");
     Message { from, to, sent: sent.at.0 as i64, arrived, label }
 }
 

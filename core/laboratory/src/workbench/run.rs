@@ -2,8 +2,9 @@
 
 use super::journal::{Address, Journal};
 use super::{Abort, Script, Test, seconds};
+use std::collections::BTreeMap;
 use std::ops::Range;
-use switchyard_base::clock::Time;
+use switchyard_base::clock::{Duration, Time};
 use switchyard_history::workload::Entry;
 
 /// What happened in a run.
@@ -22,6 +23,12 @@ pub struct Run {
     pub began: Option<Time>,
     /// When the run was over.
     pub ended: Time,
+    /// How far the machine fell behind; none in virtual time.
+    pub lag: Option<Lag>,
+    /// The number of calls in the script that was played, of which some may have found no free worker.
+    pub(super) planned: usize,
+    /// The first sign of each kind of mistake, as a sentence.
+    pub(super) signs: BTreeMap<Sign, String>,
     pub(super) journal: Journal,
     /// For each call of the script, the index of its invocation in the history.
     pub(super) invocations: Vec<usize>,
@@ -29,7 +36,35 @@ pub struct Run {
     pub(super) outages: Vec<(usize, Range<Time>)>,
 }
 
+/// Delays in real time that are the machine's and not the nodes'.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Lag {
+    /// The longest time by which the host was late for an event.
+    pub host: Duration,
+    /// The mean time that a node waited for a processor whenever it had work.
+    pub wait: Duration,
+    /// The largest share of the run that a node spent waiting for a processor.
+    pub share: f64,
+}
+
+/// Something in the messages that points at a mistake.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Sign {
+    Storm,
+    NoReplyId,
+    WrongMessageId,
+    UnknownRequest,
+    StaleRead,
+}
+
 impl Run {
+    pub(super) fn note(&mut self, sign: Sign, sentence: impl FnOnce(&Self) -> String) {
+        if !self.signs.contains_key(&sign) {
+            self.signs.insert(sign, sentence(self));
+        }
+    }
+
     /// Where this run and another of the same script part; none if all their messages are the same.
     pub fn parts_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);

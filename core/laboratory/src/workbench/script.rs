@@ -19,12 +19,16 @@ pub struct Script {
     pub(super) faults: Vec<Fault>,
     /// Invariant: in the order of time.
     pub(super) calls: Vec<Call>,
+    /// True when the keys of its calls are still slots. The script of a run, which is the one that is stored, has keys.
+    #[serde(skip)]
+    pub(super) has_slots: bool,
 }
 
 impl Script {
     /// The script of a seed, for a test that has passed [`Test::check`].
     pub fn draw(test: &Test, seed: u64) -> Self {
-        Self { version: VERSION, seed, faults: nemesis::faults(test, seed), calls: generator::calls(test, seed) }
+        let (faults, calls) = (nemesis::faults(test, seed), generator::calls(test, seed));
+        Self { version: VERSION, seed, faults, calls, has_slots: true }
     }
 
     /// Reads what [`Script::to_json`] wrote.

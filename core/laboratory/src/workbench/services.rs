@@ -34,6 +34,8 @@ struct Sequential {
     undo: VecDeque<(String, Option<Value>)>,
     /// The state that each sender has seen last.
     positions: BTreeMap<String, usize>,
+    /// The newest value of the key, if the latest answer was made from another.
+    passed_over: Option<Value>,
 }
 
 #[derive(Default)]
@@ -67,6 +69,11 @@ impl Services {
             }),
         }
     }
+
+    /// The value that the latest answer of `seq-kv` would have had, if that answer was stale.
+    pub fn take_passed_over(&mut self) -> Option<Value> {
+        self.sequential.passed_over.take()
+    }
 }
 
 impl Sequential {
@@ -79,6 +86,7 @@ impl Sequential {
         let (answer, written) = apply(request, old, creates(request))?;
         if written.is_none() || written == old {
             *position = self.version - age;
+            self.passed_over = self.newest.get(&key).filter(|newest| old != Some(newest)).cloned();
             return Some(answer);
         }
         let (answer, written) = apply(request, self.newest.get(&key), creates(request))?;
@@ -126,7 +134,7 @@ fn apply<'r>(request: &'r Value, held: Option<&Value>, creates: bool) -> Option<
         ("write", _) => (json!({"type": "write_ok"}), Some(&request["value"])),
         ("read", Some(value)) => (json!({"type": "read_ok", "value": value}), None),
         ("cas", Some(value)) if *value == request["from"] => swapped(),
-        ("cas", Some(value)) => error(22, format!("expected {}, but the value is {value}", request["from"])),
+        ("cas", Some(value)) => error(22, format!("current value {value} is not {}", request["from"])),
         ("cas", None) if creates => swapped(),
         ("read" | "cas", None) => error(20, "key does not exist".to_owned()),
         _ => return None,

@@ -54,6 +54,8 @@ pub struct Test {
     pub checks: Options,
     /// Of a challenge that has them.
     pub thresholds: Option<Thresholds>,
+    /// True when the strict verdict wants a transaction to read what another node has written.
+    pub needs_replication: bool,
 }
 
 /// The distribution of latencies.
@@ -117,6 +119,7 @@ impl Test {
             init_timeout: Duration::from_secs(10),
             checks: Options::default(),
             thresholds: None,
+            needs_replication: false,
         }
     }
 

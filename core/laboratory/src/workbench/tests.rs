@@ -1,10 +1,11 @@
 //! The host with nodes that need no process: a broadcast by flooding, without retries.
 
 use super::journal::Delivery;
-use super::{Abort, Challenge, Input, Nemesis, Nodes, Output, Run, Script, Test, Topology, shrink};
+use super::{Abort, Challenge, Input, Lag, Nemesis, Nodes, Output, Run, Script, Test, Topology, shrink};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_history::Holds;
 use switchyard_history::workload::{Process, Rules};
 
 #[derive(Default)]
@@ -106,4 +107,27 @@ fn a_cut_that_reaches_the_time_limit_heals_10_s_before_the_final_reads() {
     let events = run.history.iter().filter(|entry| entry.process == Process::Nemesis || entry.is_final);
     let events: Vec<_> = events.take(3).map(|entry| (entry.f, entry.time / 1_000_000_000)).collect();
     assert_eq!(events, [("start-partition", 0), ("stop-partition", 20), ("read", 30)]);
+}
+
+#[test]
+fn every_node_has_the_last_final_read_with_some_seed() {
+    let test = Test { rate: 0.0, ..challenge("3b") };
+    let last = |seed| {
+        let history = test.run(&Script::draw(&test, seed), &mut Flood::default()).history;
+        history.into_iter().rfind(|entry| entry.value.is_null()).unwrap().node
+    };
+    assert_eq!((0..30).map(last).collect::<BTreeSet<_>>().len(), 5);
+}
+
+#[test]
+fn on_a_machine_that_fell_behind_a_late_value_is_unknown() {
+    let judged = |name, host, wait, share| {
+        let mut run = run(&Test { time_limit: Duration::from_secs(2), ..challenge(name) });
+        run.lag = Some(Lag { host: Duration::from_millis(host), wait: Duration(wait), share });
+        run.judge().strict.map(|reason| reason.holds)
+    };
+    assert_eq!(judged("3c", 20, 2_000, 0.01), Some(Holds::No));
+    assert_eq!([judged("3c", 2_000, 0, 0.0), judged("3c", 0, 0, 0.5)], [Some(Holds::Unknown); 2]);
+    assert_eq!([judged("3d", 0, 100, 0.0), judged("3d", 0, 2_000, 0.0)], [Some(Holds::No), Some(Holds::Unknown)]);
+    assert_eq!(judged("3b", 2_000, 2_000, 0.5), None);
 }

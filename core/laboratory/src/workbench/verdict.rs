@@ -6,7 +6,7 @@ use super::{Run, Thresholds, count};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_history::Holds;
-use switchyard_history::workload::{Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check};
+use switchyard_history::workload::{Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check, operations};
 
 /// Both verdicts on a run, and its figures.
 #[derive(Clone, Debug)]
@@ -18,7 +18,9 @@ pub struct Verdict {
     pub strict: Option<Reason>,
     /// What was checked.
     pub summary: String,
-    /// Sentences with the counts of operations and messages, the latencies, and malformed answers.
+    /// Sentences about likely mistakes of the node.
+    pub hints: Vec<String>,
+    /// Sentences with the counts of operations, messages and faults, the latencies, and malformed answers.
     pub facts: Vec<String>,
     /// The map of `results.edn`.
     pub results: Edn,
@@ -66,19 +68,40 @@ impl Run {
         let missed = self.test.thresholds.and_then(|it| it.missed(messages_per_operation, report.stable_latencies));
         let mut parts = vec![("net", self.journal.statistics(operations)), ("exceptions", self.exceptions())];
         parts.extend(self.test.thresholds.map(|it| ("thresholds", it.part(missed.as_deref()))));
-        if missed.is_some() {
-            (report.verdict, report.strict) = (Holds::No, Holds::No);
-        }
-        let missed = missed.map(|sentence| {
-            let (name, entries) = ("threshold".to_owned(), Vec::new());
-            Reason { name, holds: Holds::No, sentence, entries, at: self.ended, loss: None }
+        let whole = |name: &str, sentence| Reason {
+            name: name.to_owned(),
+            holds: Holds::No,
+            sentence,
+            entries: Vec::new(),
+            at: self.ended,
+            loss: None,
+        };
+        let missed = missed.map(|sentence| whole("threshold", sentence));
+        let isolated =
+            (self.test.needs_replication && self.test.nodes.len() > 1).then(|| self.isolated_node()).flatten();
+        let isolated =
+            isolated.map(|node| whole("not-replicated", format!("{node} never reads what another node has written")));
+        let [lenient, strict] = [(Rules::Maelstrom, None), (Rules::Strict, isolated)].map(|(rules, isolated)| {
+            let found = report.findings.iter().filter(|finding| finding.rules <= rules);
+            let all = found.map(|finding| self.explain(finding)).chain(missed.clone()).chain(isolated);
+            let mut undecided = None;
+            for reason in all.map(|reason| self.doubted(reason)) {
+                if reason.holds == Holds::No {
+                    return Some(reason);
+                }
+                undecided.get_or_insert(reason);
+            }
+            undecided
         });
-        let [lenient, strict] = [Rules::Maelstrom, Rules::Strict].map(|rules| {
-            let found = report.reason(rules).map(|finding| self.explain(finding));
-            found.clone().filter(|found| found.holds == Holds::No).or(missed.clone()).or(found)
-        });
+        [report.verdict, report.strict] = [&lenient, &strict].map(|it| it.as_ref().map_or(Holds::Yes, |it| it.holds));
         let (facts, results) = (self.facts(&report, operations, messages_per_operation), report.results(parts));
-        Verdict { lenient, strict, summary: report.summary, facts, results }
+        Verdict { hints: self.hints(strict.is_some()), lenient, strict, summary: report.summary, facts, results }
+    }
+
+    fn doubted(&self, reason: Reason) -> Reason {
+        let Some(doubt) = self.doubt(&reason).filter(|_| reason.holds == Holds::No) else { return reason };
+        let sentence = format!("{}. The machine may be the cause: {doubt}", reason.sentence);
+        Reason { holds: Holds::Unknown, sentence, ..reason }
     }
 
     fn explain(&self, finding: &Finding) -> Reason {
@@ -98,6 +121,13 @@ impl Run {
             format!("{operations}: {ok} ok, {failed} failed, {open} unknown."),
             format!("{messages} between servers, {ratio:.2} per operation."),
         ];
+        let (made, planned) = (self.script.calls.len(), self.planned);
+        facts.extend((10 * made < 9 * planned).then(|| {
+            format!("Only {made} of {planned} planned operations were made: the others found no free client.")
+        }));
+        facts.extend(self.overload().map(|how| format!("The machine fell behind: {how}.")));
+        facts.push(self.faults());
+        facts.extend(self.latencies());
         facts.extend(report.stable_latencies.map(|Latencies { median, p95, max, .. }| {
             format!("Stable latency: median {median} ms, 95th percentile {p95} ms, maximum {max} ms.")
         }));
@@ -105,6 +135,27 @@ impl Run {
             format!("{}, the first from {}: {why}.", count(self.malformed().count(), "malformed answer"), entry.node)
         }));
         facts
+    }
+
+    fn faults(&self) -> String {
+        let mut counts = BTreeMap::<_, usize>::new();
+        self.outages
+            .iter()
+            .for_each(|(fault, _)| *counts.entry(self.script.faults[*fault].effect.noun()).or_default() += 1);
+        let counts: Vec<_> = counts.into_iter().map(|(noun, number)| count(number, noun)).collect();
+        format!("Faults: {}.", if counts.is_empty() { "none".to_owned() } else { counts.join(", ") })
+    }
+
+    fn latencies(&self) -> Option<String> {
+        let latency = |(call, outcome): (usize, Option<usize>)| {
+            let outcome = Some(&self.history[outcome?]).filter(|outcome| outcome.kind == Kind::Ok)?;
+            Some(outcome.time - self.history[call].time)
+        };
+        let mut all: Vec<_> = operations(&self.history).into_iter().filter_map(latency).collect();
+        all.sort_unstable();
+        let last = all.len().checked_sub(1)?;
+        let [median, p99] = [50, 99].map(|percent| all[(last * percent).div_ceil(100)] as f64 / 1e6);
+        Some(format!("Latency of operations: median {median:.1} ms, 99th percentile {p99:.1} ms."))
     }
 
     /// The nemesis has no node.

@@ -1,10 +1,10 @@
-//! Names and codes in a text as it was pasted: rows of a spreadsheet or a CSV file, a list, a chat, or whole mails.
+//! Names and codes in a text as it was pasted: rows without a header, a list, a chat, or whole mails.
 //!
 //! A code's student is the rest of its line; for a code alone in its line, the name above it; in a mail, the sender. A code
 //! that a mail program wrapped is joined again where its checksum then matches. Outside mails, a line that is neither a code
 //! nor a code's name is a student without a code, so that no student is dropped unseen.
 
-use switchyard_session::exercise::name_in;
+use switchyard_session::exercise::{is_intact, name_in};
 
 /// What every code begins with.
 const START: &str = "SY1.";
@@ -17,7 +17,7 @@ const CODE_MAX: usize = 4_100;
 const INVISIBLE: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
 /// What a mail's first header is called, and words that mark a header row.
 const SENDER: [&str; 3] = ["from:", "发件人:", "发件人："];
-const HEADINGS: [&str; 7] = ["name", "student", "code", "codes", "姓名", "学号", "完成码"];
+const HEADINGS: [&str; 6] = ["name", "code", "codes", "姓名", "学号", "完成码"];
 
 /// A code with its student. Either may be empty.
 pub struct PastedCode {
@@ -26,8 +26,8 @@ pub struct PastedCode {
     pub code: String,
 }
 
-/// All codes and students in the order of the text. `is_intact` tells whether a code's checksum matches.
-pub fn read(text: &str, is_intact: fn(&str) -> bool) -> Vec<PastedCode> {
+/// All codes and students in the order of the text.
+pub fn read(text: &str) -> Vec<PastedCode> {
     let text = text.replace(INVISIBLE, "").replace("\r\n", "\n");
     let lines: Vec<_> = text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
     let (mut found, mut in_mail, mut next) = (Vec::<PastedCode>::new(), false, 0);
@@ -39,18 +39,18 @@ pub fn read(text: &str, is_intact: fn(&str) -> bool) -> Vec<PastedCode> {
         let number = next;
         let (mut codes, rest) = split(line);
         let sender = sender(line);
-        let is_row = line.contains('\t');
+        let is_row = line.contains('\t') || line.trim_start_matches('"').starts_with([',', ';', '|']);
         in_mail = sender.is_some() || in_mail && (!is_row || codes.is_empty());
         if codes.is_empty() {
             let name = name(sender.unwrap_or(line));
-            if !name.is_empty() && (sender.is_some() || !(in_mail || found.is_empty() && is_heading(&name))) {
+            if !name.is_empty() && (sender.is_some() || !(in_mail || found.is_empty() && is_heading(line, &name))) {
                 above.clone_from(&name);
                 found.push(PastedCode { line: number, name, code: String::new() });
             }
             continue;
         }
         if let Some(last) = codes.last_mut().filter(|last| line.trim_end().trim_end_matches('=').ends_with(&**last)) {
-            next += unwrap(last, &lines[next..], is_intact);
+            next += unwrap(last, &lines[next..]);
         }
         let is_label = |own: &String| name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(own));
         let own = Some(name(&rest)).filter(|own| !in_mail && !is_label(own)).unwrap_or_default();
@@ -63,6 +63,36 @@ pub fn read(text: &str, is_intact: fn(&str) -> bool) -> Vec<PastedCode> {
         found.extend(codes.into_iter().map(|code| PastedCode { line: number, name: name.clone(), code }));
     }
     found
+}
+
+/// The codes in a cell or a file. One that is wrapped is joined, also where its line breaks have become blanks.
+pub fn codes(text: &str) -> Vec<String> {
+    if !text.contains(START) {
+        return Vec::new();
+    }
+    let text = text.replace(INVISIBLE, "").replace("<br>", " ").replace("<br />", " ").replace("</p><p>", " ");
+    let words: Vec<_> =
+        text.split_whitespace().map(|it| it.trim_start_matches('>')).filter(|it| !it.is_empty()).collect();
+    let of_word = |(index, word): (usize, &&str)| {
+        let mut codes = split(word).0;
+        if let Some(last) = codes.last_mut() {
+            unwrap(last, &words[index + 1..]);
+        }
+        codes
+    };
+    // A question may say how a code begins.
+    let has_content = |code: &String| code.splitn(3, '.').nth(2).is_some_and(|content| !content.is_empty());
+    words.iter().enumerate().flat_map(of_word).filter(has_content).take(super::ENTRIES_MAX + 1).collect()
+}
+
+/// The text of a cell beside its codes.
+pub fn without_codes(text: &str) -> String {
+    split(text).1
+}
+
+/// True when a sender stands above the first code.
+pub fn is_mail(text: &str) -> bool {
+    text.lines().take_while(|line| !line.contains(START)).any(|line| sender(line).is_some())
 }
 
 /// The codes of a line, and the text before the first one or else after the last.
@@ -85,7 +115,7 @@ fn word(text: &str) -> &str {
 }
 
 /// Completes a wrapped code from the lines below, and tells how many it took.
-fn unwrap(code: &mut String, below: &[&str], is_intact: fn(&str) -> bool) -> usize {
+fn unwrap(code: &mut String, below: &[&str]) -> usize {
     let mut joined = code.clone();
     for taken in 0..=WRAPS_MAX {
         if is_intact(&joined) {
@@ -107,16 +137,17 @@ fn sender(line: &str) -> Option<&str> {
         .map(|(_, rest)| rest)
 }
 
-fn is_heading(name: &str) -> bool {
-    name.split(' ').any(|word| HEADINGS.iter().any(|heading| word.eq_ignore_ascii_case(heading)))
+fn is_heading(line: &str, name: &str) -> bool {
+    let is_known = |word: &str| HEADINGS.iter().any(|heading| word.eq_ignore_ascii_case(heading));
+    line.starts_with("sep=") || name.eq_ignore_ascii_case("student") || name.split(' ').any(is_known)
 }
 
 /// The cells of a text as one name, without separators, quotes, bullets, and the timestamps of forms.
-fn name(text: &str) -> String {
+pub fn name(text: &str) -> String {
     let is_timestamp = |cell: &str| {
-        let digits = cell.trim().trim_end_matches(['A', 'P', 'M']);
+        let digits = cell.split(" GMT").next().unwrap_or(cell).trim().trim_end_matches(['A', 'P', 'M']);
         digits.contains(':')
-            && digits.contains(['/', '-'])
+            && digits.contains(['/', '-', '.'])
             && digits.chars().all(|letter| letter.is_ascii_digit() || " :/-.T".contains(letter))
     };
     let cells = text.split(['\t', ',', ';', '|', '"', '，', '；']).filter(|cell| !is_timestamp(cell));

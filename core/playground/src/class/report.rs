@@ -8,22 +8,53 @@ use switchyard_session::export::text_cell;
 /// The most exercises of a gradebook. Its size is their number times the students'.
 const EXERCISES_MAX: usize = 200;
 
+/// A heading in both languages, and the cell of an entry.
+type Column = (&'static str, &'static str, fn(&ClassEntry) -> &str);
+
+const FURTHER: [Column; 4] = [
+    ("Code", "完成码", |entry| &entry.code),
+    ("ID", "学号", |entry| &entry.id),
+    ("Email", "邮箱", |entry| &entry.mail),
+    ("Code given to", "完成码所属", |entry| &entry.given_to),
+];
+
 impl Class {
     /// The counts in one sentence.
     pub fn summary(&self) -> String {
-        let names = self.entries.iter().map(|entry| &entry.name);
-        let students = names.collect::<BTreeSet<_>>().len();
+        let students = self.entries.iter().map(|entry| entry.student).collect::<BTreeSet<_>>().len();
         let count = |is: fn(&ClassEntry) -> bool| self.entries.iter().filter(|entry| is(entry)).count();
         let (codes, solved) = (count(|entry| !entry.code.is_empty()), count(|entry| entry.verdict.is_solved()));
         let identical = count(|entry| entry.identical.is_some());
-        self.lang.pick(
+        let counts = self.lang.pick(
             format!("Students: {students}. Valid codes: {solved} of {codes}. Identical to another's: {identical}."),
             format!("学生 {students} 人；完成码 {codes} 个，其中有效 {solved} 个，与他人相同 {identical} 个。"),
-        )
+        );
+        match self.unread() {
+            0 => counts,
+            unread => counts + &self.lang.pick(format!(" Not read: {unread}."), format!("无法读取 {unread} 项。")),
+        }
+    }
+
+    /// The number of entries that could not be checked: files that were not read, damaged codes, and those of unknown exercises.
+    pub fn unread(&self) -> usize {
+        self.entries.iter().filter(|entry| entry.is_unread()).count()
+    }
+
+    /// Those of `columns` in which an entry has something. They come last, so that the others keep their places.
+    fn further(&self, columns: &[Column]) -> (Vec<String>, impl Fn(&ClassEntry) -> Vec<String>) {
+        let is_used = |(.., cell): &Column| self.entries.iter().any(|entry| !cell(entry).is_empty());
+        let used: Vec<_> = columns.iter().copied().filter(is_used).collect();
+        let head = used.iter().map(|(english, chinese, _)| self.lang.pick(*english, *chinese).to_owned()).collect();
+        (head, move |entry: &ClassEntry| used.iter().map(|(.., cell)| cell(entry).to_owned()).collect())
     }
 
     /// The header, and a row for each entry.
     pub fn rows(&self) -> Vec<Vec<String>> {
+        self.rows_with(&FURTHER[1..])
+    }
+
+    fn rows_with(&self, columns: &[Column]) -> Vec<Vec<String>> {
+        let (further_head, further) = self.further(columns);
         let lang = self.lang;
         let head = lang
             .pick(["Student", "Exercise", "Result", "Identical", "Line"], ["学生", "练习", "结果", "相同的码", "行"]);
@@ -37,17 +68,23 @@ impl Class {
                     lang.pick("unknown exercise: add its link or file", "未知练习，请提供其链接或文件")
                 }
                 CodeVerdict::NoCode => lang.pick("no code", "没有完成码"),
+                CodeVerdict::OtherStudent => lang.pick("another student's code", "他人的完成码"),
+                CodeVerdict::NotRead => lang.pick("file not read", "文件无法读取"),
             };
             let group = entry.identical.map(|group| lang.pick(format!("group {group}"), format!("第 {group} 组")));
-            vec![
+            let cells = vec![
                 entry.name.clone(),
                 entry.label().to_owned(),
                 result.to_owned(),
                 group.unwrap_or_default(),
                 entry.line.to_string(),
-            ]
+            ];
+            [cells, further(entry)].concat()
         };
-        [head.map(str::to_owned).into()].into_iter().chain(self.entries.iter().map(row)).collect()
+        [[head.map(str::to_owned).into(), further_head].concat()]
+            .into_iter()
+            .chain(self.entries.iter().map(row))
+            .collect()
     }
 
     /// The same rows as a table for a page.
@@ -82,17 +119,13 @@ impl Class {
 
     /// The rows as CSV, each with its code.
     pub fn csv(&self) -> String {
-        let codes = [self.lang.pick("Code", "完成码")].into_iter().chain(self.entries.iter().map(|entry| &*entry.code));
-        let mut rows = self.rows();
-        rows.iter_mut().zip(codes).for_each(|(row, code)| row.push(code.to_owned()));
-        csv(&rows)
+        csv(&self.rows_with(&FURTHER))
     }
 
-    /// CSV with a row for each student and a column for each exercise: 1 for solved, else 0, and the sum. An exercise that is
-    /// not known has no column, since its codes were not checked.
+    /// CSV with a row for each student and a column for each exercise: 1 for solved, nothing where what was handed in could not
+    /// be read, else 0; and the sum. An exercise that is not known has no column, since its codes were not checked.
     pub fn gradebook(&self) -> String {
-        let (mut exercises, mut students) = (Vec::<&ClassEntry>::new(), Vec::new());
-        let mut solved: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        let (mut exercises, mut students) = (Vec::<&ClassEntry>::new(), BTreeMap::<_, Vec<_>>::new());
         for entry in &self.entries {
             let is_checked = entry.verdict.is_solved() || entry.verdict == CodeVerdict::Unsolved;
             if is_checked
@@ -101,26 +134,34 @@ impl Class {
             {
                 exercises.push(entry);
             }
-            if !solved.contains_key(&*entry.name) {
-                students.push(&*entry.name);
-            }
-            solved.entry(&entry.name).or_default().extend(entry.verdict.is_solved().then_some(&*entry.exercise));
+            students.entry(entry.student).or_default().push(entry);
         }
+        let (further_head, further) = self.further(&FURTHER[1..3]);
         let labels = exercises.iter().map(|entry| entry.label());
         let head =
             [self.lang.pick("Student", "学生")].into_iter().chain(labels).chain([self.lang.pick("Solved", "通过数")]);
-        let row = |student: &str| {
-            let marks = exercises.iter().map(|entry| usize::from(solved[student].contains(&&*entry.exercise)));
-            let figures = marks.clone().chain([marks.sum()]).map(|figure| figure.to_string());
-            [student.to_owned()].into_iter().chain(figures).collect()
+        let row = |entries: &Vec<&ClassEntry>| {
+            let mark = |column: &&ClassEntry| {
+                let mut own = entries.iter().filter(|it| it.exercise == column.exercise || it.exercise.is_empty());
+                let otherwise = if own.clone().any(|entry| entry.is_unread()) { "" } else { "0" };
+                if own.any(|entry| entry.verdict.is_solved()) { "1" } else { otherwise }.to_owned()
+            };
+            let marks: Vec<_> = exercises.iter().map(mark).collect();
+            let solved = marks.iter().filter(|mark| *mark == "1").count();
+            let sum =
+                if solved == 0 && marks.iter().any(String::is_empty) { String::new() } else { solved.to_string() };
+            [vec![entries[0].name.clone()], marks, vec![sum], further(entries[0])].concat()
         };
-        let rows: Vec<_> =
-            [head.map(str::to_owned).collect()].into_iter().chain(students.into_iter().map(row)).collect();
-        csv(&rows)
+        let head = head.map(str::to_owned).chain(further_head).collect();
+        csv(&[head].into_iter().chain(students.values().map(row)).collect::<Vec<_>>())
     }
 }
 
 impl ClassEntry {
+    fn is_unread(&self) -> bool {
+        matches!(self.verdict, CodeVerdict::NotRead | CodeVerdict::Damaged | CodeVerdict::UnknownExercise)
+    }
+
     /// What tables call its exercise.
     fn label(&self) -> &str {
         if self.title.is_empty() { &self.exercise } else { &self.title }

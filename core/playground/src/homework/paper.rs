@@ -39,16 +39,18 @@ pub fn questions(homework: &Homework, sheet: &Sheet) -> Markup {
         rows.push(row("tr.means", &means));
         part(homework, *method, vec![element("div.blank", Vec::new()), results(lang, rows)])
     };
-    page(homework, sheet, &homework.title, task, homework.methods.iter().map(part).collect())
+    page(
+        homework,
+        sheet,
+        &homework.title,
+        &[task, formulas(lang)].join(lang.pick(" ", "")),
+        homework.methods.iter().map(part).collect(),
+    )
 }
 
 /// The page that the teacher keeps.
 pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
     let (lang, jobs) = (homework.lang, &sheet.jobs[..]);
-    let formulas = lang.pick(
-        "Turnaround = completion − arrival. Weighted turnaround = turnaround ÷ burst. Wait = turnaround − burst.",
-        "周转时间 = 完成时间 − 到达时间；带权周转时间 = 周转时间 ÷ 运行时间；等待时间 = 周转时间 − 运行时间。",
-    );
     let part = |(method, schedule): (&Method, &Schedule)| {
         let mut content = vec![gantt(lang, jobs, schedule)];
         content.extend(choices(lang, *method, jobs, schedule));
@@ -56,7 +58,14 @@ pub fn answers(homework: &Homework, sheet: &Sheet) -> Markup {
         part(homework, *method, content)
     };
     let title = format!("{}{}", lang.pick("Answers: ", "参考答案："), homework.title);
-    page(homework, sheet, &title, formulas, homework.methods.iter().zip(&sheet.schedules).map(part).collect())
+    page(homework, sheet, &title, formulas(lang), homework.methods.iter().zip(&sheet.schedules).map(part).collect())
+}
+
+fn formulas(lang: Lang) -> &'static str {
+    lang.pick(
+        "Turnaround = completion − arrival. Weighted turnaround = turnaround ÷ burst. Wait = turnaround − burst.",
+        "周转时间 = 完成时间 − 到达时间；带权周转时间 = 周转时间 ÷ 运行时间；等待时间 = 周转时间 − 运行时间。",
+    )
 }
 
 fn page(homework: &Homework, sheet: &Sheet, title: &str, words: &str, parts: Vec<Markup>) -> Markup {

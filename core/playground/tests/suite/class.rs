@@ -22,7 +22,15 @@ fn names_and_codes_are_found_as_they_are_pasted() {
             "7 A B/log/Solved 7 A B/election/Solved 8 C//NoCode line 4/election/Solved",
         ),
         ("\"2027-03-01 10:15:00\",\"B, A\",\"@L\"", "B A/log/Solved"),
-        ("学号，姓名，完成码\n01，学生甲：@L。", "01 学生甲/log/Solved"),
+        ("学号，姓名，完成码\n01，学生甲：@L。", "学生甲/log/Solved"),
+        ("s1,\n,@L", "s1//NoCode line 2/log/Solved"),
+        ("s1,student,\ns2,student,@L", "s1 student//NoCode s2 student/log/Solved"),
+        ("Name,Code\nStudent 1,\nStudent 2,@L", "Student 1//NoCode Student 2/log/Solved"),
+        ("sep=;\nWeek 3;;\n\nSection;Code;Name\nMon;@L;A\nMon;;B", "A/log/Solved B//NoCode"),
+        ("A,\"@L\n@E\"\nB,\"Here:\n@1\n@2\nThanks\"", "A/log/Solved A/election/Solved B/log/Solved"),
+        ("Name,Code\nA,\"none\nB,@L", "A//NoCode B/log/Solved"),
+        ("Name,Code (begins with SY1.)\nA,@L\nCode,Name\n@E,B", "A/log/Solved B/election/Solved"),
+        ("Timestamp,Wer,Was\n1.3.2027 10:00,A,@L\n2.3.2027 10:00,A,@E", "A/log/Solved A/election/Solved"),
         ("- A: @L.\n@E (B)", "A/log/Solved (B)/election/Solved"),
         ("A\n@L\nelection: @E\n\nB:\n@E", "A/log/Solved A/election/Solved B/election/Solved"),
         (
@@ -39,6 +47,63 @@ fn names_and_codes_are_found_as_they_are_pasted() {
             .map(|entry| format!("{}/{}/{:?}", entry.name, entry.exercise, entry.verdict).replace("Earlier", ""));
         assert_eq!(entries.collect::<Vec<_>>().join(" "), expected, "{text}");
     }
+}
+
+#[test]
+fn in_each_export_a_student_is_one_row_with_id_and_mail_apart() {
+    for (head, row, expected) in [
+        (
+            "Last name,First name,ID number,Email address,State,Started on,Grade/10.00,Question 1,Response 1",
+            "L#,F#,70#,s#@example.org,Finished,% March 2027  1:00 PM,Not yet graded,Paste SY1.log.xyz,$",
+            "F# L#,70#,s#@example.org",
+        ),
+        ("姓,名,学号,电子邮件地址,状态,作答1", "学,生#,70#,s#@example.org,完成,$", "学生#,70#,s#@example.org"),
+        (
+            "name,id,sis_id,section,section_id,submitted,attempt,\"4711: Your code, please\",1.0,score",
+            "\"L#, F#\",#,70#,A,9,2027-03-0% 10:00:00 UTC,%,$,0.0,0.0",
+            "L# F#,70#,",
+        ),
+        (
+            "Timestamp,Username,Your answer",
+            "2027/03/0% 7:05:40 PM GMT+8,s#@example.org,$",
+            "s#@example.org,,s#@example.org",
+        ),
+        (
+            "ID,Start time,Completion time,Email,Name,What is your student ID?,Code",
+            "%,3/%/27 12:51:45,3/%/27 12:54:25,anonymous,,70#,$",
+            "70#,70#,",
+        ),
+    ] {
+        let attempts = [("1", ""), ("2", "@L"), ("1", "@L"), ("3", ""), ("1", "@E")].into_iter().zip(1..);
+        let rows = attempts
+            .map(|((who, code), time)| row.replace('#', who).replace('%', &time.to_string()).replace('$', code));
+        let class = class(&format!("{head}\n{}", rows.collect::<Vec<_>>().join("\n")), &[]);
+        let found = class.entries().iter().map(|it| format!("{},{},{} {}", it.name, it.id, it.mail, it.exercise));
+        let due = [("2", "log"), ("1", "log"), ("3", ""), ("1", "election")];
+        assert_eq!(
+            found.collect::<Vec<_>>(),
+            due.map(|(who, key)| format!("{} {key}", expected.replace('#', who))),
+            "{head}"
+        );
+        assert_eq!(class.gradebook().lines().count(), 4, "{head}");
+    }
+}
+
+#[test]
+fn namesakes_are_two_students_and_what_was_not_read_is_no_0() {
+    let class = class("Name,ID,Code,Not read\nA,1,@L,\nA,2,,\nB,3,@1,\nC,4,,a PDF", &[]);
+    assert_eq!(class.gradebook(), "Student,log,Solved,ID\nA,1,1,1\nA,0,0,2\nB,,,3\nC,,,4\n");
+    assert!(class.summary().ends_with(" Not read: 2."));
+}
+
+#[test]
+fn a_code_with_the_id_of_a_classmate_does_not_count() {
+    let inputs = from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
+    let [own, typo] =
+        ["007", "70"].map(|id| Assignment::builtin("queues").unwrap().for_student(id).code(&inputs).unwrap());
+    let class = class(&format!("ID,Code\n8,{own}\n7,{own}\n9,{typo}"), &[]);
+    let found: Vec<_> = class.entries().iter().map(|entry| (entry.verdict, &*entry.given_to)).collect();
+    assert_eq!(found, [(CodeVerdict::OtherStudent, "007"), (CodeVerdict::Solved, "007"), (CodeVerdict::Solved, "70")]);
 }
 
 #[test]

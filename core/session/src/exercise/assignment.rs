@@ -10,7 +10,7 @@ use crate::{builtin, link};
 use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
-use switchyard_scenario::Step;
+use switchyard_scenario::{Scenario, Step};
 use switchyard_trace::predicate::Predicate;
 use xxhash_rust::xxh64::xxh64;
 
@@ -22,6 +22,8 @@ const OWN: &str = "own";
 const TEXT_MAX: usize = 1_000_000;
 /// The most goals, choices, hints, replaced values, inputs or tests.
 const PARTS_MAX: usize = 32;
+/// The most characters of a student's id.
+const STUDENT_MAX: usize = 100;
 /// The most steps of a teacher's run. Every input of a student replays the whole run.
 const STEPS_MAX: u64 = 1_000_000;
 
@@ -33,6 +35,9 @@ pub struct Assignment {
     exercise: Exercise,
     choices: Vec<Predicate>,
     coding: Option<Coding>,
+    student: Option<String>,
+    /// That of the scenario without a student.
+    seed: u64,
 }
 
 impl Assignment {
@@ -48,13 +53,19 @@ impl Assignment {
         Some(Self::of(super::exercise(key)?, ExerciseFile::parse(text).ok()?))
     }
 
-    /// A built-in exercise in any of its versions, with the words of the present one.
+    /// A built-in exercise in any of its versions, with the words of the present one, and for no student.
     pub fn released(exercise: Exercise) -> Option<Self> {
-        Some(Self::of(exercise.clone(), Self::builtin(exercise.key)?.file))
+        let version = super::released::version(exercise.key, exercise.version);
+        let of_student = version.as_ref().filter(|(_, seeds)| seeds.contains(&exercise.scenario.seed));
+        let exercise = of_student.map_or(exercise, |(own, _)| own.clone());
+        let student_seeds = version.map(|(_, seeds)| seeds).unwrap_or_default();
+        let file = ExerciseFile { student_seeds, ..Self::builtin(exercise.key)?.file };
+        Some(Self::of(exercise, file))
     }
 
     fn of(exercise: Exercise, file: ExerciseFile) -> Self {
-        Self { name: code::name(&exercise), file, exercise, choices: Vec::new(), coding: None }
+        let (name, seed) = (code::name(&exercise), exercise.scenario.seed);
+        Self { name, file, exercise, choices: Vec::new(), coding: None, student: None, seed }
     }
 
     /// Reads the key of a built-in exercise, a link or an address that holds one, or a file.
@@ -101,7 +112,9 @@ impl Assignment {
         if file.tests.len() > PARTS_MAX {
             return Err(format!("an exercise has at most {PARTS_MAX} tests"));
         }
-        if file.write.is_none() && (!file.tests.is_empty() || !file.start.is_empty() || file.seeds > 0) {
+        if file.write.is_none()
+            && (!file.tests.is_empty() || !file.start.is_empty() || file.seeds > 0 || !file.variants.is_empty())
+        {
             return Err("start, seeds and tests need write: queue, balance, place, retry or autoscaler".to_owned());
         }
         if let Some(name) = file.may.iter().find(|name| !INPUTS.contains(&name.as_str())) {
@@ -128,9 +141,13 @@ impl Assignment {
             rules = serde_json::json!([rules, file.write, coding.seeds().len(), tests.collect::<Value>()]);
             without_fractions(&mut rules);
         }
+        let guards: Vec<_> = file.tests.iter().map(|test| test.guard).collect();
+        if !file.variants.is_empty() || !file.student_seeds.is_empty() || guards.contains(&true) {
+            rules = serde_json::json!([rules, file.variants, file.student_seeds, guards]);
+        }
         rules.sort_all_objects();
         let name = format!("{OWN}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
-        let assignment = Self { name, file, exercise, choices, coding };
+        let assignment = Self { name, choices, coding, ..Self::of(exercise, file) };
         match is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
             true => Ok(assignment),
             false => Err("no choice becomes true after the moment of the question".to_owned()),
@@ -180,6 +197,36 @@ impl Assignment {
         }
     }
 
+    /// The same for one student: its codes carry the id, which chooses among the file's `student_seeds`. An id is cut to 100
+    /// characters, and an empty one is none.
+    #[must_use]
+    pub fn for_student(mut self, id: &str) -> Self {
+        let id: String = id.trim().chars().filter(|letter| !letter.is_control()).take(STUDENT_MAX).collect();
+        self.student = Some(id).filter(|id| !id.is_empty());
+        let seed =
+            self.student().filter(|_| self.has_codes()).and_then(|id| code::seed_of(id, &self.file.student_seeds));
+        self.exercise.scenario.seed = seed.unwrap_or(self.seed);
+        self
+    }
+
+    /// The id that its codes carry.
+    pub fn student(&self) -> Option<&str> {
+        self.student.as_deref()
+    }
+
+    /// Its rules for a run of `scenario`, if that is its own with any student's seed.
+    pub fn exercise_in(&self, scenario: &Scenario) -> Option<Exercise> {
+        let mut exercise = self.exercise.clone();
+        if self.file.student_seeds.contains(&scenario.seed) {
+            exercise.scenario.seed = scenario.seed;
+        }
+        exercise.scenario.runs_like(scenario).then_some(exercise)
+    }
+
+    fn has_codes(&self) -> bool {
+        self.choices.is_empty() && self.coding.is_none()
+    }
+
     /// The completion code for inputs that solve it.
     ///
     /// # Errors
@@ -189,7 +236,7 @@ impl Assignment {
         if self.coding.is_some() {
             return Err(Refused::Unknown(self.name.clone()));
         }
-        code::code_named(&self.name, &self.exercise, inputs)
+        code::code_named(&self.name, &self.exercise, self.student(), inputs)
     }
 
     /// Replays a code of this exercise.
@@ -198,8 +245,8 @@ impl Assignment {
     /// Why it is no proof; the code of another exercise is [`Refused::Unknown`], and so is any for a prediction or a code
     /// exercise.
     pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
-        let has_codes = self.choices.is_empty() && self.coding.is_none();
-        code::verify_among(text, |name| (name == self.name && has_codes).then(|| self.exercise.clone()))
+        let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
+        code::verify_among(text, |name| (name == self.name && self.has_codes()).then(rules))
     }
 }
 

@@ -99,7 +99,7 @@ pub fn is_intact(code: &str) -> bool {
 /// # Errors
 /// How far the inputs come, when they do not solve it, or why they do not count.
 pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, Refused> {
-    code_named(&name(exercise), exercise, inputs)
+    code_named(&name(exercise), exercise, None, inputs)
 }
 
 /// What codes call a built-in exercise.
@@ -115,20 +115,36 @@ pub fn name_in(code: &str) -> Option<&str> {
     Some(code.trim().strip_prefix(FORMAT)?.strip_prefix('.')?.split_once('.')?.0)
 }
 
-pub(super) fn code_named(name: &str, exercise: &Exercise, inputs: &[Step]) -> Result<String, Refused> {
+/// The id of the student whom an intact code was given to, if it has one.
+pub fn student_in(code: &str) -> Option<String> {
+    unpack(name_in(code)?, code.trim().splitn(3, '.').nth(2)?)?.student
+}
+
+/// The seed that an id chooses. Case does not matter, since course systems change it.
+pub(super) fn seed_of(student: &str, seeds: &[u64]) -> Option<u64> {
+    Some(seeds[xxh64(student.to_lowercase().as_bytes(), 0).checked_rem(seeds.len() as u64)? as usize])
+}
+
+pub(super) fn code_named(
+    name: &str,
+    exercise: &Exercise,
+    student: Option<&str>,
+    inputs: &[Step],
+) -> Result<String, Refused> {
     let grade = exercise.grade(inputs).map_err(Refused::Foul)?;
     if !grade.is_solved(exercise) {
         return Err(Refused::Unsolved(grade));
     }
-    let json = serde_json::to_vec(inputs).expect("inputs have text keys and finite numbers");
+    let json = serde_json::to_string(inputs).expect("inputs have text keys and finite numbers");
+    let json = student.map(|student| format!("@{student}\n")).unwrap_or_default() + &json;
     let mut content = word(grade.fingerprint).to_vec();
-    content.extend(compress_to_vec(&json, 9));
+    content.extend(compress_to_vec(json.as_bytes(), 9));
     content.extend(check(name, &content));
     Ok(format!("{FORMAT}.{name}.{}", URL_SAFE_NO_PAD.encode(content)))
 }
 
-/// The version of an exercise that a code names.
-fn named(name: &str) -> Option<Exercise> {
+/// The version of an exercise that a code names, with its students' seeds.
+fn named(name: &str) -> Option<(Exercise, Vec<u64>)> {
     let later = |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|it| *it > 1)?));
     let (key, version) = name.rsplit_once('-').and_then(later).unwrap_or_else(|| (name.to_owned(), 1));
     released::version(&key, version)
@@ -143,14 +159,18 @@ pub fn verify(text: &str) -> Result<Solved, Refused> {
 }
 
 /// The same among the exercises that `named` finds.
-pub(super) fn verify_among(text: &str, named: impl FnOnce(&str) -> Option<Exercise>) -> Result<Solved, Refused> {
+pub(super) fn verify_among(
+    text: &str,
+    named: impl FnOnce(&str) -> Option<(Exercise, Vec<u64>)>,
+) -> Result<Solved, Refused> {
     let text = text.trim();
     let mut parts = text.splitn(3, '.');
     let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next()) else {
         return Err(Refused::NoCode(short(text)));
     };
-    let exercise = named(name).ok_or_else(|| Refused::Unknown(short(name)))?;
-    let (fingerprint, inputs) = unpack(name, content).ok_or(Refused::Changed)?;
+    let (mut exercise, seeds) = named(name).ok_or_else(|| Refused::Unknown(short(name)))?;
+    let Content { fingerprint, student, inputs } = unpack(name, content).ok_or(Refused::Changed)?;
+    exercise.scenario.seed = student.and_then(|student| seed_of(&student, &seeds)).unwrap_or(exercise.scenario.seed);
     let grade = exercise.grade(&inputs).map_err(Refused::Foul)?;
     let same = word(grade.fingerprint) == fingerprint;
     let (grade, replayed) = match (grade.is_solved(&exercise), same) {
@@ -183,8 +203,14 @@ fn solved_nearby(exercise: &Exercise, inputs: &[Step]) -> Option<Grade> {
     })
 }
 
-/// Four bytes of the fingerprint and the inputs; `None` when the check does not match.
-fn unpack(name: &str, content: &str) -> Option<([u8; 4], Vec<Step>)> {
+struct Content {
+    fingerprint: [u8; 4],
+    student: Option<String>,
+    inputs: Vec<Step>,
+}
+
+/// `None` when the check does not match.
+fn unpack(name: &str, content: &str) -> Option<Content> {
     if content.len() > CODE_LIMIT {
         return None;
     }
@@ -195,8 +221,10 @@ fn unpack(name: &str, content: &str) -> Option<([u8; 4], Vec<Step>)> {
     }
     let (fingerprint, packed) = body.split_first_chunk::<4>()?;
     let json = decompress_to_vec_with_limit(packed, INPUTS_LIMIT).ok()?;
-    let inputs = from_text(std::str::from_utf8(&json).ok()?).ok()?;
-    Some((*fingerprint, inputs))
+    let text = std::str::from_utf8(&json).ok()?;
+    let (student, json) = text.strip_prefix('@').and_then(|rest| rest.split_once('\n')).unzip();
+    let inputs = from_text(json.unwrap_or(text)).ok()?;
+    Some(Content { fingerprint: *fingerprint, student: student.map(str::to_owned), inputs })
 }
 
 pub(super) fn check(name: &str, body: &[u8]) -> [u8; 4] {

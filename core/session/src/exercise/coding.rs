@@ -42,10 +42,17 @@ pub struct Coding {
     start: String,
     seeds: u32,
     pub(super) tests: Vec<Test>,
-    /// The scenario under its own policy.
-    pub(super) plain: Scenario,
-    /// For each test that has a reference, the scenario under that policy.
-    pub(super) references: Vec<Option<Scenario>>,
+    /// Invariant: not empty; the first is the exercise's scenario.
+    variants: Vec<Variant>,
+}
+
+/// One form of the scenario.
+#[derive(Clone, Debug)]
+pub(super) struct Variant {
+    /// Under its own policy.
+    pub plain: Scenario,
+    /// For each test that has a reference, under that policy.
+    pub references: Vec<Option<Scenario>>,
 }
 
 impl Coding {
@@ -62,10 +69,29 @@ impl Coding {
             let role = role.key();
             return Err(format!("the scenario of the exercise never calls a {role} script"));
         }
-        let references = file.tests.iter().map(|test| check(test, role, scenario)).collect::<Result<_, _>>()?;
+        if file.tests.iter().all(|test| test.guard) {
+            return Err("a code exercise has a test that is no guard".to_owned());
+        }
+        let variant = |sets: &[String]| {
+            let sets = sets.iter().map(|set| set.split_once('=')).collect::<Option<Vec<_>>>();
+            let plain = match sets.ok_or("an exercise ends, and replaces values by path=value")? {
+                sets if sets.is_empty() => scenario.clone(),
+                sets => scenario.with(&sets).map_err(|error| error.to_string())?,
+            };
+            let references = file.tests.iter().map(|test| check(test, role, &plain)).collect::<Result<_, _>>()?;
+            Ok(Variant { plain, references })
+        };
+        let variants = [&[][..]].into_iter().chain(file.variants.iter().map(Vec::as_slice));
+        let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
         let seeds = if file.seeds == 0 { SEEDS } else { file.seeds };
-        let (start, tests) = (file.start.clone(), file.tests.clone());
-        Ok(Self { role, start, seeds, tests, plain: scenario.clone(), references })
+        if variants.len() > seeds as usize {
+            return Err("a code exercise has more seeds than variants, so that each is run".to_owned());
+        }
+        Ok(Self { role, start: file.start.clone(), seeds, tests: file.tests.clone(), variants })
+    }
+
+    pub(super) fn variant(&self, seed: u64) -> &Variant {
+        &self.variants[(seed.wrapping_sub(self.variants[0].plain.seed) % self.variants.len() as u64) as usize]
     }
 
     /// What the script decides.
@@ -80,7 +106,7 @@ impl Coding {
 
     /// The seeds that a student sees: the scenario's own, and those after it.
     pub fn seeds(&self) -> Vec<u64> {
-        self.seeds_from(self.plain.seed)
+        self.seeds_from(self.variants[0].plain.seed)
     }
 
     /// As many seeds, from another first one.
@@ -90,7 +116,21 @@ impl Coding {
 
     /// The run of a script with one seed.
     pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
-        Scenario { seed, ..self.plain.clone() }.scripted(self.role, script.clone())
+        Scenario { seed, ..self.variant(seed).plain.clone() }.scripted(self.role, script.clone())
+    }
+
+    /// Scripts that have no idea in them: the start, and rules that look at nothing or only at the clock. A test of an exercise
+    /// should be missed by each.
+    pub fn trivial_scripts(&self) -> Vec<Script> {
+        let (head, bodies): (_, &[_]) = match self.role {
+            Role::Queue => ("key(task, now)", &["0", "-task.turn"]),
+            Role::Balance => ("pick(task, nodes)", &["nodes[0]", "nodes[random(nodes.len())]"]),
+            Role::Place => ("score(task, node)", &["0", "random()"]),
+            Role::Retry => ("delay(attempt)", &["()", "1"]),
+            _ => ("replicas(metrics)", &["metrics.replicas", "1000", "if metrics.now < 60 { 1000 } else { 1 }"]),
+        };
+        let others = bodies.iter().map(|body| Script::new(&format!("fn {head} {{ {body} }}")));
+        [self.start()].into_iter().chain(others).collect()
     }
 
     /// The result of each test. For many scripts, one [`Judge`] saves the runs of the references.

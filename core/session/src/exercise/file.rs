@@ -77,6 +77,13 @@ pub struct ExerciseFile {
     /// With how many seeds a script is run; 0 means 5.
     #[serde(skip_serializing_if = "is_default")]
     pub seeds: u32,
+    /// Further forms of a code exercise's scenario, each by its `path=value`. Seeds go round the scenario and these, so that a
+    /// script cannot rely on what differs.
+    #[serde(skip_serializing_if = "is_default")]
+    pub variants: Vec<Vec<String>>,
+    /// The seeds among which a student's id chooses. The exercise has to be solvable with each.
+    #[serde(skip_serializing_if = "is_default")]
+    pub student_seeds: Vec<u64>,
     /// What must hold with every seed.
     #[serde(skip_serializing_if = "is_default")]
     pub tests: Vec<Test>,
@@ -98,6 +105,9 @@ pub struct Test {
     /// A policy, or `as-is` for the scenario's own. The bounds are then factors on its value with the same seed.
     #[serde(skip_serializing_if = "is_default")]
     pub reference: Option<Value>,
+    /// True for a test that only keeps a solution from going too far. It earns its point when a test that is no guard passes.
+    #[serde(skip_serializing_if = "is_default")]
+    pub guard: bool,
     /// The words that the student reads.
     #[serde(skip_serializing_if = "is_default")]
     pub say: Words,

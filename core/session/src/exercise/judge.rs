@@ -133,19 +133,19 @@ impl Judging {
 
 impl Trial {
     fn new(coding: &Coding, seed: u64) -> Self {
-        let mut runs: Vec<(&Scenario, Option<Measured>)> = Vec::new();
-        for scenario in [&coding.plain].into_iter().chain(coding.references.iter().flatten()) {
+        let (variant, mut runs) = (coding.variant(seed), Vec::<(&Scenario, Option<Measured>)>::new());
+        for scenario in [&variant.plain].into_iter().chain(variant.references.iter().flatten()) {
             if runs.iter().all(|(known, _)| *known != scenario) {
                 let world = World::new(&Scenario { seed, ..scenario.clone() }).ok();
                 runs.push((scenario, world.and_then(|mut world| measure(coding, &mut world, STEPS_MAX).ok()?)));
             }
         }
         let measured = |scenario: &Scenario| runs.iter().find(|(known, _)| *known == scenario)?.1.as_ref();
-        let bounds = coding.tests.iter().zip(&coding.references).enumerate().map(|(place, (test, reference))| {
+        let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(|(place, (test, reference))| {
             let unit = reference.as_ref().map_or(Some(1.0), |scenario| measured(scenario)?.values[place])?;
             Some(Bounds { min: test.min.map(|min| min * unit), max: test.max.map(|max| max * unit) })
         });
-        Self { seed, done: measured(&coding.plain).map_or(0.0, |plain| plain.done), bounds: bounds.collect() }
+        Self { seed, done: measured(&variant.plain).map_or(0.0, |plain| plain.done), bounds: bounds.collect() }
     }
 
     /// The metric of each test under a script, once its run has ended.

@@ -5,7 +5,8 @@
 //! changed for one reason alone: a corrected figure under which solutions that were handed in would miss a bound takes the
 //! bound along.
 
-use super::{Exercise, ExerciseFile, exercise};
+use super::{EXERCISES, Exercise, ExerciseFile};
+use crate::builtin;
 
 /// An exercise of a release: its key, its version, its text, and that of its scenario if it names one.
 type Released = (&'static str, u32, &'static str, &'static [&'static str]);
@@ -32,31 +33,37 @@ released! {
     1 "partition" "partition",
     1 "once" "leader-crash",
     1 "autoscaling",
+    1 "turns",
+    1 "shares",
 }
 
 /// Every version that was released.
 pub(super) fn all() -> impl Iterator<Item = Exercise> {
-    RELEASED.iter().map(open)
+    RELEASED.iter().map(|released| open(released).0)
 }
 
-/// This version of an exercise; the present one when it was not released yet.
-pub(super) fn version(key: &str, version: u32) -> Option<Exercise> {
-    match RELEASED.iter().find(|(known, of, ..)| (*known, *of) == (key, version)) {
-        Some(released) => Some(open(released)),
-        None => exercise(key).filter(|exercise| exercise.version == version),
+/// This version of an exercise, with its students' seeds; the present one when it was not released yet.
+pub(super) fn version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
+    if let Some(released) = RELEASED.iter().find(|(known, of, ..)| (*known, *of) == (key, version)) {
+        return Some(open(released));
     }
+    let (key, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
+    let file = ExerciseFile::parse(text).ok().filter(|file| file.version.unwrap_or(1) == version)?;
+    Some((file.rules(key, builtin::SCENARIOS).ok()?, file.student_seeds))
 }
 
-fn open((key, _, text, scenario): &Released) -> Exercise {
+fn open((key, _, text, scenario): &Released) -> (Exercise, Vec<u64>) {
     let scenario = scenario.first().copied().unwrap_or_default();
-    let rules = |file: ExerciseFile| file.rules(key, &[(file.scenario.as_str().unwrap_or_default(), scenario)]);
+    let rules = |file: ExerciseFile| {
+        Ok((file.rules(key, &[(file.scenario.as_str().unwrap_or_default(), scenario)])?, file.student_seeds))
+    };
     ExerciseFile::parse(text).and_then(rules).expect("a test reads every released exercise")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::exercise::EXERCISES;
+    use crate::exercise::exercise;
     use switchyard_scenario::Scenario;
 
     /// What decides whether inputs solve it. What its scenario is called does not.
@@ -68,9 +75,10 @@ mod tests {
 
     #[test]
     fn an_exercise_that_differs_from_its_release_has_another_version() {
-        for (key, _) in EXERCISES {
+        for (key, text) in EXERCISES {
             let present = exercise(key).unwrap();
-            let released = version(key, present.version).unwrap();
+            let (released, seeds) = version(key, present.version).unwrap();
+            assert_eq!(seeds, ExerciseFile::parse(text).unwrap().student_seeds, "{key}");
             assert_eq!((released.key, released.version), (*key, present.version));
             assert!(
                 describe(&released) == describe(&present),

@@ -1,12 +1,16 @@
 //! The graders of exercises that are solved by inputs, and of puzzles. Each has one test: whether it is solved.
 
-use super::{Grader, Mark, text_of};
+use super::submissions::{link_in, text};
+use super::{Attempt, Grader, Mark, Work};
 use anyhow::{Result, anyhow, ensure};
+use switchyard::class::codes;
 use switchyard::clock::Time;
-use switchyard::exercise::{self, Assignment, puzzle};
-use switchyard::link;
+use switchyard::exercise::{self, Assignment, Refused, puzzle};
+use switchyard::link::{self, Link};
 
 const TEST: &str = "The exercise is solved";
+/// How many codes of one text are replayed.
+const CODES_MAX: usize = 100;
 
 /// An exercise whose submissions are completion codes, or links of runs.
 pub struct Codes<'a> {
@@ -21,26 +25,30 @@ impl<'a> Codes<'a> {
         Ok(Self { assignment, page })
     }
 
-    fn grade_run(&self, text: &str) -> Result<Mark> {
-        let (link, exercise) = (link::decode(text)?, self.assignment.exercise());
-        ensure!(exercise.scenario.runs_like(&link.scenario), "the link's scenario is not that of the exercise");
-        if exercise.grade(link.inputs()).map_err(|foul| anyhow!("{foul}"))?.is_solved(exercise) {
+    fn grade_run(&self, link: &Link) -> Result<Mark> {
+        let exercise = self.assignment.exercise_in(&link.scenario).or_else(|| {
+            // A run of an earlier version of the exercise holds too.
+            exercise::of_scenario(&link.scenario).filter(|earlier| earlier.key == self.assignment.exercise().key)
+        });
+        let exercise = exercise.ok_or_else(|| anyhow!("the link's scenario is not that of the exercise"))?;
+        if exercise.grade(link.inputs()).map_err(|foul| anyhow!("{foul}"))?.is_solved(&exercise) {
             return Ok(solved());
         }
         let run = format!("{}#{}", self.page, link::encode(&link.scenario, link.inputs(), Time::ZERO, None));
         Ok(Mark { run: Some(run), ..Mark::failed("the run does not reach every goal".to_owned()) })
     }
 
-    fn grade_code(&self, code: &str) -> Result<Mark> {
+    fn verify(&self, code: &str) -> Result<()> {
+        let (name, key) = (exercise::name_in(code).unwrap_or_default(), self.assignment.exercise().key);
         if self.assignment.is_own() {
-            let name = self.assignment.name();
-            check_name(exercise::name_in(code).unwrap_or(name), name)?;
+            check_name(name, self.assignment.name())?;
             self.assignment.verify(code)?;
         } else {
             // A code of an earlier version of the exercise holds too.
-            check_name(exercise::verify(code)?.exercise.key, self.assignment.exercise().key)?;
+            check_name(name.rsplit_once('-').filter(|it| it.0 == key).map_or(name, |it| it.0), key)?;
+            exercise::verify(code)?;
         }
-        Ok(solved())
+        Ok(())
     }
 }
 
@@ -49,10 +57,17 @@ impl Grader for Codes<'_> {
         vec![TEST.to_owned()]
     }
 
-    fn grade(&self, submission: &str) -> Result<Vec<Mark>> {
-        let text = text_of(submission)?;
-        let text = text.trim();
-        Ok(vec![if link::is_link(text) { self.grade_run(text)? } else { self.grade_code(text)? }])
+    fn is_answer(&self, text: &str) -> bool {
+        !codes(text).is_empty() || link_in(text).is_some()
+    }
+
+    fn grade(&self, attempt: &Attempt) -> Result<Work> {
+        let text = text(attempt.file)?;
+        let Some(link) = link_in(&text).filter(|_| codes(&text).is_empty()) else {
+            return best_code(&text, attempt, |code| self.verify(code));
+        };
+        let mark = self.grade_run(&link::decode(link)?).unwrap_or_else(|wrong| Mark::failed(wrong.to_string()));
+        Ok(Work { content: link.to_owned(), ..Work::of(vec![mark]) })
     }
 }
 
@@ -64,10 +79,35 @@ impl Grader for Puzzle {
         vec![TEST.to_owned()]
     }
 
-    fn grade(&self, submission: &str) -> Result<Vec<Mark>> {
-        check_name(puzzle::verify(text_of(submission)?.trim())?, self.0)?;
-        Ok(vec![solved()])
+    fn is_answer(&self, text: &str) -> bool {
+        !codes(text).is_empty()
     }
+
+    fn grade(&self, attempt: &Attempt) -> Result<Work> {
+        let work = best_code(&text(attempt.file)?, attempt, |code| check_name(puzzle::verify(code)?, self.0))?;
+        // A puzzle has a handful of solutions, so its codes are equal in any class.
+        Ok(Work { content: String::new(), ..work })
+    }
+}
+
+/// The first code of a text that holds, or else why its last does not. A damaged one may have been right, and is not read.
+fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>) -> Result<Work> {
+    let mut work = Work::of(vec![Mark::failed("the text holds no completion code".to_owned())]);
+    let (intact, damaged): (Vec<_>, Vec<_>) = codes(text).into_iter().partition(|code| exercise::is_intact(code));
+    for code in intact.into_iter().take(CODES_MAX) {
+        let given_to = exercise::student_in(&code).unwrap_or_default();
+        let mark = match verify(&code) {
+            Ok(()) if (attempt.is_anothers)(&given_to) => Mark::failed(format!("the code was given to {given_to}")),
+            Ok(()) => solved(),
+            Err(wrong) => Mark::failed(wrong.to_string()),
+        };
+        work = Work { marks: vec![mark], content: code, given_to };
+        if work.has_passed() {
+            return Ok(work);
+        }
+    }
+    ensure!(damaged.is_empty(), Refused::Changed);
+    Ok(work)
 }
 
 fn check_name(found: &str, expected: &str) -> Result<()> {

@@ -1,8 +1,11 @@
 //! The marks of all submissions, and their forms as a table, as CSV and as Gradescope's JSON. A test is worth 1 point.
 
+use super::Grader;
 use crate::cli::output;
 use anyhow::Result;
 use serde_json::json;
+use std::collections::BTreeMap;
+use switchyard::class::Student;
 use switchyard::export::text_cell;
 
 /// The result of one test for one submission.
@@ -26,19 +29,50 @@ impl Mark {
     }
 }
 
-/// One submission with a mark for each test.
-pub struct Graded {
-    pub name: String,
+/// What was read, with a mark for each test.
+pub struct Work {
     pub marks: Vec<Mark>,
+    /// What is equal in a copy; empty where that says nothing.
+    pub content: String,
+    /// The student id in a code, or empty.
+    pub given_to: String,
 }
 
-impl Graded {
+impl Work {
+    pub fn of(marks: Vec<Mark>) -> Self {
+        Self { marks, content: String::new(), given_to: String::new() }
+    }
+
+    /// Work that fails every test for one reason.
+    pub fn failed(grader: &dyn Grader, reason: &str) -> Self {
+        Self::of(vec![Mark::failed(reason.to_owned()); grader.tests().len()])
+    }
+
     pub fn score(&self) -> usize {
         self.marks.iter().filter(|mark| mark.passed).count()
     }
 
     pub fn has_passed(&self) -> bool {
         self.score() == self.marks.len()
+    }
+}
+
+/// One submission.
+pub struct Graded {
+    pub name: String,
+    pub student: Student,
+    /// Or why it was not read.
+    pub work: Result<Work, String>,
+}
+
+impl Graded {
+    pub fn has_passed(&self) -> bool {
+        self.work.as_ref().is_ok_and(Work::has_passed)
+    }
+
+    /// None when it was not read.
+    pub fn marks(&self) -> &[Mark] {
+        self.work.as_ref().map_or(&[], |work| &work.marks)
     }
 }
 
@@ -52,21 +86,47 @@ pub struct Report {
 }
 
 impl Report {
+    pub fn unread(&self) -> usize {
+        self.graded.iter().filter(|graded| graded.work.is_err()).count()
+    }
+
+    /// For each submission that others are equal to, the number of their group, from 1.
+    fn groups(&self) -> Vec<Option<usize>> {
+        let contents = || self.graded.iter().map(|it| it.work.as_ref().map_or("", |work| &work.content));
+        let (mut counts, mut groups) = (BTreeMap::<_, usize>::new(), BTreeMap::new());
+        contents().for_each(|content| *counts.entry(content).or_default() += 1);
+        let group = |content: &str| {
+            let next = groups.len() + 1;
+            (!content.is_empty() && counts[content] > 1).then(|| *groups.entry(content.to_owned()).or_insert(next))
+        };
+        contents().map(group).collect()
+    }
+
     /// A row for each submission, then the failed tests, then a summary.
     pub fn table(&self) -> String {
+        let groups = self.groups();
         let numbers = (1..=self.tests.len()).map(|number| format!("test {number}"));
-        let head = ["submission", "score"].map(str::to_owned).into_iter().chain(numbers).collect();
-        let row = |graded: &Graded| {
-            let marks = graded.marks.iter().map(|mark| if mark.passed { "pass" } else { "FAIL" }.to_owned());
-            let score = format!("{}/{}", graded.score(), self.tests.len());
-            [one_line(&graded.name), score].into_iter().chain(marks).collect()
+        let identical = groups.iter().any(Option::is_some).then(|| "identical".to_owned());
+        let head = ["submission", "score"].map(str::to_owned).into_iter().chain(numbers).chain(identical).collect();
+        let row = |(graded, group): (&Graded, &Option<usize>)| {
+            let marks = graded.marks().iter().map(|mark| if mark.passed { "pass" } else { "FAIL" }.to_owned());
+            let score =
+                graded.work.as_ref().map_or("not read".to_owned(), |it| format!("{}/{}", it.score(), it.marks.len()));
+            [one_line(&graded.name), score]
+                .into_iter()
+                .chain(marks)
+                .chain(group.map(|it| format!("group {it}")))
+                .collect()
         };
-        let rows: Vec<Vec<_>> = [head].into_iter().chain(self.graded.iter().map(row)).collect();
+        let mut rows: Vec<Vec<_>> = [head].into_iter().chain(self.graded.iter().zip(&groups).map(row)).collect();
+        let width = rows[0].len();
+        rows.iter_mut().for_each(|row| row.resize(width, String::new()));
         let mut text = output::columns(&rows, "  ", 60) + "\n";
         text.extend((1..).zip(&self.tests).map(|(number, test)| format!("test {number}: {}\n", one_line(test))));
         for graded in self.graded.iter().filter(|graded| !graded.has_passed()) {
             text += &format!("\n{}\n", one_line(&graded.name));
-            for (number, mark) in (1..).zip(&graded.marks).filter(|(_, mark)| !mark.passed) {
+            text.extend(graded.work.as_ref().err().map(|reason| format!("  not read: {}\n", one_line(reason))));
+            for (number, mark) in (1..).zip(graded.marks()).filter(|(_, mark)| !mark.passed) {
                 text += &format!("  test {number}: {}\n", one_line(&mark.found));
                 text.extend(mark.run.iter().map(|run| format!("    {run}\n")));
             }
@@ -75,20 +135,31 @@ impl Report {
         format!("{text}\n{}: {passed} of {} passed every test.{}\n", self.exercise, self.graded.len(), self.repeat())
     }
 
-    /// A row for each submission: its score, 1 or 0 for each test, and its first failure.
+    /// A row for each submission: its score, 1 or 0 for each test, its first failure, and its student. One that was not read has
+    /// empty cells in place of points.
     pub fn csv(&self) -> Result<String> {
         let mut writer = csv::Writer::from_writer(Vec::new());
         let tests = self.tests.iter().map(String::as_str);
-        let head = ["submission", "score", "max_score"].into_iter().chain(tests).chain(["seed", "failure", "link"]);
+        let ends = ["seed", "failure", "link", "state", "student", "id", "email", "code_given_to", "identical"];
+        let head = ["submission", "score", "max_score"].into_iter().chain(tests).chain(ends);
         writer.write_record(head.map(|cell| text_cell(cell).into_owned()))?;
-        for graded in &self.graded {
-            let failed = graded.marks.iter().find(|mark| !mark.passed);
-            let mut row = vec![graded.name.clone(), graded.score().to_string(), self.tests.len().to_string()];
-            row.extend(graded.marks.iter().map(|mark| u8::from(mark.passed).to_string()));
+        for (graded, group) in self.graded.iter().zip(self.groups()) {
+            let (work, failed) = (graded.work.as_ref(), graded.marks().iter().find(|mark| !mark.passed));
+            let score = work.map(|work| work.score().to_string()).unwrap_or_default();
+            let mut row = vec![graded.name.clone(), score, self.tests.len().to_string()];
+            row.extend(graded.marks().iter().map(|mark| u8::from(mark.passed).to_string()));
+            row.resize(3 + self.tests.len(), String::new());
+            let Student { name, id, mail, .. } = graded.student.clone();
             let ends = [
                 self.seed.map(|seed| seed.to_string()),
-                failed.map(|mark| mark.found.clone()),
+                work.err().cloned().or_else(|| failed.map(|mark| mark.found.clone())),
                 failed.and_then(|mark| mark.run.clone()),
+                Some(if work.is_ok() { "graded" } else { "not read" }.to_owned()),
+                Some(name),
+                Some(id),
+                Some(mail),
+                work.ok().map(|work| work.given_to.clone()),
+                group.map(|group| group.to_string()),
             ];
             row.extend(ends.map(Option::unwrap_or_default));
             writer.write_record(row.iter().map(|cell| text_cell(cell).into_owned()))?;
@@ -110,10 +181,15 @@ impl Report {
                 "visibility": "visible",
             })
         };
-        let marks = self.graded.iter().flat_map(|graded| &graded.marks);
-        let tests: Vec<_> = self.tests.iter().zip(marks).map(test).collect();
+        let tests: Vec<_> = self.tests.iter().zip(self.graded.iter().flat_map(Graded::marks)).map(test).collect();
         let said = format!("Exercise {}.{}", self.exercise, self.repeat());
-        Ok(output::json(&json!({ "output": said, "output_format": "text", "tests": tests }))? + "\n")
+        let mut results = json!({ "output": said, "output_format": "text", "tests": tests });
+        // Gradescope shows no results that lack a score.
+        if let Some(reason) = self.graded.iter().find_map(|graded| graded.work.as_ref().err()) {
+            results["output"] = format!("Not read, and not graded: {reason}. Please upload it again.").into();
+            results["score"] = 0.into();
+        }
+        Ok(output::json(&results)? + "\n")
     }
 
     fn repeat(&self) -> String {

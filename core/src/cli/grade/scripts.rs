@@ -1,10 +1,12 @@
 //! The grader of a code exercise. A submission is a script, or the link of a run, of which only the script counts.
 
-use super::{Grader, Mark, text_of};
+use super::submissions::{link_in, text};
+use super::{Attempt, Grader, Mark, Work};
 use anyhow::{Context as _, Result, bail, ensure};
 use switchyard::exercise::{self, Coding, Judge, Judged, Test};
 use switchyard::link::{self, Link};
 use switchyard::script::{self, Script};
+use switchyard_office::File;
 
 pub struct Scripts<'a> {
     coding: &'a Coding,
@@ -23,14 +25,17 @@ impl<'a> Scripts<'a> {
         Ok(Self { coding, tests, judge, page })
     }
 
-    fn script(&self, text: &str) -> Result<Script> {
+    /// The script of a text, and what is wrong if it has none that compiles.
+    fn script(&self, text: &str, link: Option<Link>) -> Result<Script> {
         ensure!(exercise::name_in(text).is_none(), "this is a completion code: expected a script or its link");
-        if !link::is_link(text) {
-            return Ok(Script::new(text));
-        }
         let role = self.coding.role();
-        let script = link::decode(text.trim())?.scenario.policies.script(role).cloned();
-        script.with_context(|| format!("the link's run has no {} script", role.key()))
+        let linked = |link: Link| {
+            let script = link.scenario.policies.script(role).cloned();
+            script.with_context(|| format!("the link's run has no {} script", role.key()))
+        };
+        let script = link.map_or_else(|| Ok(Script::new(text)), linked)?;
+        let compiled = |script: Script| script::sliders(role, &script).map(|_| script);
+        Ok(compiled(script).or_else(|fault| compiled(Script::new(&as_typed(text))).map_err(|_| fault))?)
     }
 
     fn mark(&self, script: &Script, test: &Test, judged: &Judged) -> Mark {
@@ -49,11 +54,47 @@ impl Grader for Scripts<'_> {
         self.tests.iter().map(|test| test.said("en").to_owned()).collect()
     }
 
-    fn grade(&self, submission: &str) -> Result<Vec<Mark>> {
-        let script = self.script(&text_of(submission)?)?;
-        // A script that does not compile has no run to link to.
-        script::sliders(self.coding.role(), &script)?;
-        let judged = self.judge.judge(&script);
-        Ok(self.tests.iter().zip(&judged).map(|(test, judged)| self.mark(&script, test, judged)).collect())
+    fn is_meant(&self, file: &File) -> bool {
+        file.has_ending(&["rhai"]) || !file.has_ending(&["md"]) && text(file).is_ok_and(|text| self.is_answer(&text))
     }
+
+    fn is_answer(&self, text: &str) -> bool {
+        has_function(text) || link_in(text).is_some()
+    }
+
+    fn grade(&self, attempt: &Attempt) -> Result<Work> {
+        let text = text(attempt.file)?;
+        let link = link_in(&text).filter(|_| !has_function(&text)).map(link::decode).transpose()?;
+        // A script that does not compile has no run to link to.
+        let script = match self.script(&text, link) {
+            Ok(script) => script,
+            Err(wrong) => return Ok(Work::failed(self, &format!("{wrong:#}"))),
+        };
+        let judged = self.judge.judge(&script);
+        let mut marks: Vec<_> = self.tests.iter().zip(&judged).map(|(test, it)| self.mark(&script, test, it)).collect();
+        if self.tests.iter().zip(&marks).all(|(test, mark)| test.guard || !mark.passed) {
+            for mark in marks.iter_mut().filter(|mark| mark.passed) {
+                *mark = Mark::failed(format!("{}: this earns its point only with another test", mark.found));
+            }
+        }
+        Ok(Work { content: script.source().split_whitespace().collect(), ..Work::of(marks) })
+    }
+}
+
+fn has_function(text: &str) -> bool {
+    text.contains('{') && text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == "fn")
+}
+
+/// A text without what word processors, pages and Chinese keyboards put in place of ASCII.
+fn as_typed(text: &str) -> String {
+    let plain = |letter: char| match letter {
+        '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}' => None,
+        '“' | '”' | '„' => Some('"'),
+        '‘' | '’' => Some('\''),
+        '‐' | '‑' | '–' | '—' | '−' => Some('-'),
+        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0),
+        _ if letter.is_whitespace() && !letter.is_ascii() => Some(' '),
+        _ => Some(letter),
+    };
+    text.chars().filter_map(plain).collect()
 }

@@ -1,31 +1,25 @@
-//! Runs of one program: which clock it gets, whether its seed can be trusted, and what is said when it crashes. Nothing is printed.
+//! Runs of one program: which clock it gets, whether its seed can be trusted, and what is said when it crashes.
 
-use super::cluster::Cluster;
+use super::cluster::{Clock, Cluster, Setup};
 use super::log::Log;
-use super::preload::Preloads;
+use super::preload::scratch_folder;
+use super::process::{Process, poll};
 use super::program::Program;
+use super::progress::Progress;
+use crate::cli::wall::Stopwatch;
 use anyhow::{Context as _, Result};
-use clap::ValueEnum;
+use serde_json::json;
 use std::fs::File;
 use std::path::Path;
+use std::time::Duration;
 use switchyard::lab::workbench::{Abort, Run, Script, Test};
-
-#[derive(Clone, Copy, PartialEq, ValueEnum)]
-pub enum Clock {
-    /// Virtual time if the program can run in it, else real time
-    Auto,
-    /// The nodes take time and chance from the host, so a seed can be run again
-    Virtual,
-    /// Any executable, but no 2 runs are the same
-    Real,
-}
 
 pub struct Bench {
     pub program: Program,
-    pub preloads: Preloads,
     /// `Auto` gives way to `Real` for good.
     pub clock: Clock,
     pub copies_logs: bool,
+    pub progress: Option<Progress>,
 }
 
 /// A run, with what only its processes know.
@@ -69,7 +63,30 @@ impl Bench {
         }
     }
 
-    /// A single run under the present clock.
+    /// A note if the program cannot take 2 lines that arrive in one read. Real time brings such, and virtual time never does.
+    pub fn try_two_lines(&self, test: &Test) -> Result<Option<String>> {
+        if self.clock == Clock::Real || test.concurrency == 1 && test.nodes.len() == 1 {
+            return Ok(None);
+        }
+        let (folder, name, mut log) = (scratch_folder()?, &test.nodes[0], Log::default());
+        let Ok(mut process) = Process::start(self.program.command(folder.path(), None)) else { return Ok(None) };
+        let init = |id| json!({"src": "c0", "dest": name, "body": {"type": "init", "msg_id": id, "node_id": name, "node_ids": test.nodes}});
+        let (began, patience) = (Stopwatch::start(), Duration::from_micros(test.init_timeout.0));
+        let mut is_well = process.write(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
+        while is_well && process.lines.is_empty() {
+            let ready = poll([&process].into_iter(), Duration::from_millis(100))[0];
+            is_well = process.exchange(ready, &mut log).is_ok() && !process.is_over() && began.elapsed() < patience;
+        }
+        process.stop(&mut log);
+        Ok((!is_well).then(|| {
+            format!(
+                "in real time {name} does not answer when 2 lines arrive in one read: input has to be split at line breaks{}",
+                log.end()
+            )
+        }))
+    }
+
+    /// A single run under the present clock. Its nodes have a new working folder.
     pub fn once(&self, test: &Test, script: &Script, logs: Option<&Path>) -> Result<ProcessRun> {
         let log = |name: &String| {
             let path = logs.map(|folder| folder.join(format!("{name}.log")));
@@ -77,11 +94,20 @@ impl Bench {
                 path.map(|path| File::create(&path).with_context(|| format!("{} cannot be written", path.display())));
             Ok(Log::new(file.transpose()?, (self.copies_logs && logs.is_some()).then(|| name.clone())))
         };
-        let preloads = (self.clock != Clock::Real).then_some(&self.preloads);
+        let (program, folder, clock, progress) = (&self.program, scratch_folder()?, self.clock, self.progress.as_ref());
+        let setup = Setup {
+            program,
+            folder: folder.path(),
+            clock,
+            hang_timeout: test.init_timeout,
+            seed: script.seed,
+            progress,
+        };
         let logs = test.nodes.iter().map(log).collect::<Result<_>>()?;
-        let mut cluster = Cluster::new(&self.program, preloads, test.init_timeout, logs);
+        let mut cluster = Cluster::new(setup, logs);
         let mut run = test.run(script, &mut cluster);
         run.abort = run.abort.or_else(|| cluster.unnoticed_exit());
+        run.lag = cluster.lag();
         cluster.stop();
         let clause = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.what);
         let crash = run.abort.as_ref().map(|abort| {
@@ -95,7 +121,7 @@ impl Bench {
         let is_obstacle = |abort: &&Abort| {
             cluster.needs_real_time || run.began.is_none() && cluster.members[abort.node].last_input.is_some()
         };
-        let obstacle = run.abort.as_ref().filter(|_| preloads.is_some()).filter(is_obstacle).map(clause);
+        let obstacle = run.abort.as_ref().filter(|_| clock != Clock::Real).filter(is_obstacle).map(clause);
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
             let (name, log) = (&test.nodes[node], cluster.members[node].log.end());
             format!("{name} has hung or fallen silent: it has sent nothing since this request\n  {request}{log}")

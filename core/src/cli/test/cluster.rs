@@ -3,25 +3,56 @@
 //! In real time all run at once. In virtual time the host hands a node a line and reads until the node says that it is idle. A
 //! node asks for that with its first line; until it has, it gets nothing but `init`. `static/manual/en/nodes.md` has the protocol.
 
+use super::contention::Waits;
 use super::log::Log;
-use super::preload::Preloads;
 use super::process::{Process, poll};
 use super::program::Program;
+use super::progress::Progress;
+use crate::cli::output;
 use crate::cli::wall::Stopwatch;
+use clap::ValueEnum;
 use serde_json::Value;
 use std::collections::VecDeque;
+use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 use switchyard::clock::{self, Time};
 use switchyard::hint::cut;
-use switchyard::lab::workbench::{Abort, Input, Nodes, Output};
+use switchyard::lab::workbench::{Abort, Input, Lag, Nodes, Notice, Output};
+
+/// Virtual time is slower than real time above about so many inputs to nodes in a simulated second. They are counted and not
+/// timed, so that the choice of the clock does not depend on the machine's load.
+const INPUTS_PER_SECOND_MAX: u64 = 20_000;
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+pub enum Clock {
+    /// Virtual time if the program can run in it, else real time
+    Auto,
+    /// The nodes take time and chance from the host, so a seed can be run again
+    Virtual,
+    /// Any executable, but no 2 runs are the same
+    Real,
+}
+
+/// What all nodes of a run share.
+pub struct Setup<'a> {
+    pub program: &'a Program,
+    /// Their working folder.
+    pub folder: &'a Path,
+    pub clock: Clock,
+    pub hang_timeout: clock::Duration,
+    pub seed: u64,
+    pub progress: Option<&'a Progress>,
+}
 
 pub struct Cluster<'a> {
-    program: &'a Program,
-    /// None in real time.
-    preloads: Option<&'a Preloads>,
-    hang_timeout: clock::Duration,
+    setup: Setup<'a>,
     cores: usize,
+    /// The number of lines and alarms so far.
+    inputs: u64,
+    /// When the operations began, and the most by which the host has been late since.
+    operating: Option<Duration>,
+    late: Duration,
     stopwatch: Stopwatch,
     /// When the latest input was written.
     written: Duration,
@@ -43,15 +74,25 @@ pub struct Member {
     /// The beginning of the latest message that it was given.
     pub last_input: Option<String>,
     has_joined: bool,
+    /// Those of its process when the operations began.
+    waits: Waits,
 }
 
 impl<'a> Cluster<'a> {
-    pub fn new(program: &'a Program, preloads: Option<&'a Preloads>, hang: clock::Duration, logs: Vec<Log>) -> Self {
-        let member = |log| Member { process: None, log, last_input: None, command: None, has_joined: false };
+    pub fn new(setup: Setup<'a>, logs: Vec<Log>) -> Self {
+        let member = |log| Member {
+            process: None,
+            log,
+            last_input: None,
+            command: None,
+            has_joined: false,
+            waits: Waits::default(),
+        };
         Self {
-            program,
-            preloads,
-            hang_timeout: hang,
+            setup,
+            inputs: 0,
+            operating: None,
+            late: Duration::ZERO,
             cores: crate::cli::cores(),
             stopwatch: Stopwatch::start(),
             members: logs.into_iter().map(member).collect(),
@@ -60,6 +101,22 @@ impl<'a> Cluster<'a> {
             written: Duration::ZERO,
             needs_real_time: false,
         }
+    }
+
+    /// How far the machine has fallen behind in real time. The nodes must still run.
+    pub fn lag(&self) -> Option<Lag> {
+        let length = self.stopwatch.elapsed() - self.operating.filter(|_| !self.is_virtual())?;
+        let waits: Vec<_> = self.members.iter().map(|member| member.waits_now().since(member.waits)).collect();
+        let (total, count) =
+            waits.iter().fold((0, 0), |sum, it| (sum.0 + it.total.as_micros() as u64, sum.1 + it.count));
+        let mut lag = Lag::default();
+        (lag.host, lag.wait) = (clock::Duration(self.late.as_micros() as u64), clock::Duration(total / count.max(1)));
+        lag.share = waits.iter().map(|it| it.total.div_duration_f64(length)).fold(0.0, f64::max).min(1.0);
+        Some(lag)
+    }
+
+    fn is_virtual(&self) -> bool {
+        self.setup.clock != Clock::Real
     }
 
     /// Kills all nodes, and completes their logs.
@@ -75,8 +132,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn prepare(&mut self, now: Time, node: usize, seed: u64) {
-        let mut command = self.program.command();
-        self.preloads.inspect(|preloads| preloads.offer(&mut command, now, seed));
+        let command = self.setup.program.command(self.setup.folder, self.is_virtual().then_some((now, seed)));
         (self.members[node].command, self.members[node].has_joined) = (Some(command), false);
     }
 
@@ -85,7 +141,8 @@ impl<'a> Cluster<'a> {
     fn start_from(&mut self, node: usize) -> Result<(), String> {
         for member in self.members[node..].iter_mut().take(self.cores) {
             if let Some(command) = member.command.take() {
-                member.process = Some(Process::start(command).map_err(|error| self.program.why_not_started(&error))?);
+                member.process =
+                    Some(Process::start(command).map_err(|error| self.setup.program.why_not_started(&error))?);
             }
         }
         Ok(())
@@ -93,10 +150,15 @@ impl<'a> Cluster<'a> {
 
     fn write(&mut self, now: Time, node: usize, line: Option<&str>) -> Result<(), String> {
         self.start_from(node)?;
+        self.inputs += 1;
+        if self.setup.clock == Clock::Auto && self.inputs > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(10) {
+            self.needs_real_time = true;
+            return Err(format!("and its peers wake more than {INPUTS_PER_SECOND_MAX} times a second"));
+        }
+        self.speakers.extend(self.is_virtual().then_some((node, now)));
         let member = &mut self.members[node];
         line.inspect(|line| member.last_input = Some(cut(line, 300)));
         self.written = self.stopwatch.elapsed();
-        self.speakers.extend(self.preloads.map(|_| (node, now)));
         let process = member.process.as_mut().expect("the host tells nothing to a node that is down");
         match (line, member.has_joined) {
             (Some(line), false) => process.write(&[line]),
@@ -114,6 +176,9 @@ impl<'a> Cluster<'a> {
                 }
             }
             if self.polled >= Some(until) {
+                let late =
+                    self.operating.map(|_| self.stopwatch.elapsed().saturating_sub(Duration::from_micros(until.0)));
+                self.late = self.late.max(late.unwrap_or_default());
                 return Ok(None);
             }
             let timeout = Duration::from_micros(until.0).saturating_sub(self.stopwatch.elapsed());
@@ -128,12 +193,12 @@ impl<'a> Cluster<'a> {
     }
 
     fn listen_in_virtual_time(&mut self) -> Result<Option<(Time, usize, Output)>, Abort> {
-        let deadline = self.written + Duration::from_micros(self.hang_timeout.0);
+        let deadline = self.written + Duration::from_micros(self.setup.hang_timeout.0);
         while let Some(&(node, now)) = self.speakers.front() {
             let member = &mut self.members[node];
             let Some(line) = member.next_line(node)? else {
                 let Some(timeout) = deadline.checked_sub(self.stopwatch.elapsed()) else {
-                    let what = format!("did not become idle within {}", self.hang_timeout);
+                    let what = format!("did not become idle within {}", self.setup.hang_timeout);
                     return Err(self.give_up(node, what));
                 };
                 let ready = poll(member.process.iter(), timeout);
@@ -150,12 +215,17 @@ impl<'a> Cluster<'a> {
                     return Err(self.give_up(node, format!("asks for real time: {why}")));
                 }
                 _ if !member.has_joined => {
-                    let what = "does not ask for virtual time, which is built in only for Python and Node";
+                    let what = "does not ask for virtual time, as Python, Node and WASI modules do that wait for standard input";
                     return Err(self.give_up(node, what.to_owned()));
                 }
                 (_, Some(idle)) if idle.is_null() || idle.is_u64() => {
                     self.speakers.pop_front();
                     return Ok(Some((now, node, Output::Alarm(idle.as_u64().map(Time)))));
+                }
+                _ if runs_into_idle(&line) => {
+                    return Err(
+                        Abort::by(node, "printed a message without a line break and a flush after it").in_line(&line)
+                    );
                 }
                 _ => return Ok(Some((now, node, Output::Line(line)))),
             }
@@ -171,6 +241,9 @@ impl<'a> Cluster<'a> {
 
 impl Nodes for Cluster<'_> {
     fn tell(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
+        if let Some(progress) = self.setup.progress {
+            progress.update(|| format!("seed {} is at {:.1} s of its run", self.setup.seed, now.as_secs_f64()));
+        }
         let process = self.members[node].process.as_ref();
         match input {
             Input::Start(seed) => self.prepare(now, node, seed),
@@ -185,11 +258,35 @@ impl Nodes for Cluster<'_> {
     }
 
     fn listen(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort> {
-        if self.preloads.is_some() { self.listen_in_virtual_time() } else { self.listen_in_real_time(until) }
+        if self.is_virtual() { self.listen_in_virtual_time() } else { self.listen_in_real_time(until) }
+    }
+
+    fn notice(&mut self, notice: Notice) -> Result<(), Abort> {
+        match notice {
+            Notice::Operating if !self.is_virtual() => {
+                self.operating = Some(self.stopwatch.elapsed());
+                self.members.iter_mut().for_each(|member| member.waits = member.waits_now());
+            }
+            Notice::Storm(node, _) if self.setup.clock == Clock::Auto => {
+                return Err(self.give_up(node, "takes part in a message storm".to_owned()));
+            }
+            Notice::Storm(_, sentence) if self.setup.progress.is_some() => output::note(sentence),
+            _ => {}
+        }
+        Ok(())
     }
 }
 
+/// True for output that lacked its line break when the node said that it is idle.
+fn runs_into_idle(line: &str) -> bool {
+    line.contains("{\"idle\":") && serde_json::from_str::<Value>(line).is_err()
+}
+
 impl Member {
+    fn waits_now(&self) -> Waits {
+        self.process.as_ref().map(|process| Waits::of(process.id())).unwrap_or_default()
+    }
+
     fn next_line(&mut self, node: usize) -> Result<Option<String>, Abort> {
         let Some(process) = &mut self.process else { return Ok(None) };
         if process.is_over() {

@@ -1,46 +1,55 @@
 //! A program against a challenge, for `switchyard grade`: nothing is printed, and no file is kept.
 
-use super::bench::{Bench, Clock};
-use super::preload::Preloads;
+use super::bench::Bench;
+use super::cluster::Clock;
 use super::program::Program;
-use crate::cli::{output, wall};
-use anyhow::{Error, Result};
+use anyhow::{Result, bail};
 use std::path::Path;
-use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use switchyard::lab::workbench::{Challenge, Script};
+use switchyard_history::Holds;
 use switchyard_history::workload::Rules;
 
-/// Whether a program has passed, and why in a sentence on 1 line.
+/// The number of seeds that each test of a challenge has to be valid with.
+const SEEDS: u64 = 3;
+
+/// Whether a program has passed, and why.
 pub struct Grade {
     pub is_passed: bool,
     pub sentence: String,
 }
 
-/// Runs every test of a challenge, and judges by Maelstrom's rules and the thresholds. A program that cannot be started, or
-/// crashes, has not passed; an error is a challenge that does not exist, or a temporary folder that cannot be written.
-pub fn grade(program: &Path, challenge: &str, seed: u64) -> Result<Grade> {
-    static CALLS: AtomicU64 = AtomicU64::new(0);
-    let tests = Challenge::named(challenge).map_err(Error::msg)?.tests();
-    let graded = |is_passed, sentence: &str| Ok(Grade { is_passed, sentence: output::harmless(sentence) });
-    let program = match Program::new(program, &[]) {
-        Ok(program) => program,
-        Err(error) => return graded(false, &format!("Crashed: {error:#}.")),
-    };
-    let name =
-        format!("switchyard-{}-{}-{}", std::process::id(), wall::seconds_since_1970(), CALLS.fetch_add(1, Relaxed));
-    let preloads = Preloads::write(&std::env::temp_dir().join(name))?;
-    let (mut bench, mut sentence) =
-        (Bench { program, preloads, clock: Clock::Auto, copies_logs: false }, String::new());
-    for test in &tests {
+/// Runs every test of a challenge, and judges by the strict rules and the thresholds. A program that crashes has not passed.
+///
+/// # Errors
+/// There is no verdict: the file is no program, or no run is invalid and one is unknown.
+pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Grade> {
+    let mut bench =
+        Bench { program: Program::new(program, &[])?, clock: Clock::Auto, copies_logs: false, progress: None };
+    let (tests, mut sentence, mut unknown) = (challenge.tests(), String::new(), None);
+    for (seed, test) in (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test))) {
         let played = bench.play((test, &Script::draw(test, seed)), None, false, &mut |_| {})?;
         if let Some(crash) = played.crash {
-            return graded(false, &format!("Crashed: {}.", crash.lines().next().unwrap_or_default()));
+            return Ok(Grade { is_passed: false, sentence: format!("Crashed: {}.", first_line(&crash)) });
         }
         let verdict = played.run.judge();
-        sentence = verdict.sentence(Rules::Maelstrom);
-        if verdict.lenient.is_some() {
-            return graded(false, &sentence);
+        sentence = [vec![verdict.sentence(Rules::Strict)], verdict.hints.clone()].concat().join(" ");
+        match verdict.reason(Rules::Strict).map_or(Holds::Yes, |reason| reason.holds) {
+            Holds::Yes => {}
+            Holds::No => {
+                return Ok(Grade { is_passed: false, sentence: format!("{sentence} (seed {seed}, strict rules)") });
+            }
+            Holds::Unknown => unknown = Some(format!("{sentence} (seed {seed})")),
         }
     }
-    graded(true, &sentence)
+    if let Some(unknown) = unknown {
+        bail!(unknown);
+    }
+    Ok(match bench.try_two_lines(&tests[0])? {
+        Some(note) => Grade { is_passed: false, sentence: format!("Crashed: {}.", first_line(&note)) },
+        None => Grade { is_passed: true, sentence },
+    })
+}
+
+fn first_line(text: &str) -> &str {
+    text.lines().next().unwrap_or_default()
 }

@@ -1,6 +1,6 @@
 //! The flags of `switchyard test`, which are Maelstrom's and a few more, and the tests that they describe.
 
-use super::bench::Clock;
+use super::cluster::Clock;
 use crate::cli::input;
 use anyhow::{Error, Result};
 use clap::Args;
@@ -16,7 +16,7 @@ use switchyard_history::workload::{self, Workload};
 #[derive(Args)]
 #[command(args_override_self = true)]
 pub struct Options {
-    /// The node: an executable file that reads messages from standard input and prints messages
+    /// The node: an executable file, a WASI module or an interpreter on the PATH. It reads messages from standard input and prints messages
     #[arg(long, value_name = "PROGRAM")]
     pub bin: PathBuf,
     /// Arguments for the program; those that begin with a hyphen go after `--`
@@ -108,10 +108,10 @@ pub struct Options {
     /// List every message with its fate on standard error, after the run; `--log-net-recv` is the same
     #[arg(long, alias = "log-net-recv")]
     pub log_net_send: bool,
-    /// Jepsen's flags for SSH, which mean nothing to Maelstrom either
+    /// Jepsen's flags for SSH, its logs and its databases, which change no verdict
     #[arg(long, hide = true, aliases = ["password", "ssh-private-key"])]
     username: Option<String>,
-    #[arg(long, hide = true, alias = "strict-host-key-checking")]
+    #[arg(long, hide = true, aliases = ["strict-host-key-checking", "leave-db-running", "logging-json"])]
     no_ssh: bool,
 }
 
@@ -135,6 +135,16 @@ impl Options {
         }
         tests.dedup();
         Ok(tests)
+    }
+
+    /// A note about an argument for the program that was probably meant as a flag, such as one with an en dash.
+    pub fn stray_flag(&self) -> Option<String> {
+        let is_dash = |letter| ('\u{2010}'..='\u{2015}').contains(&letter) || letter == '\u{2212}';
+        let is_stray = |word: &&str| word.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == word);
+        let word = self.arguments.iter().filter_map(|word| word.to_str()).find(is_stray)?;
+        Some(format!(
+            "{word:?} is passed to the program, and does not change the test: a flag begins with 2 hyphens (--)"
+        ))
     }
 
     fn apply(&self, test: &mut Test, names: &[String]) {

@@ -135,6 +135,10 @@ impl Process {
         "closed its standard output".to_owned()
     }
 
+    pub fn id(&self) -> u32 {
+        self.child.id()
+    }
+
     pub fn signal(&self, signal: libc::c_int) {
         self.group.signal(signal);
     }

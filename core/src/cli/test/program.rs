@@ -1,30 +1,60 @@
-//! The program under test: one executable file, with the arguments that every node gets.
+//! The program under test: an executable file or a WASI module, with the arguments that every node gets.
 
+use super::preload::Preloads;
 use anyhow::{Context as _, Result, ensure};
 use std::ffi::OsString;
+use std::io::Read as _;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, io};
+use switchyard::clock::Time;
 
 pub struct Program {
-    /// Absolute, since a node runs in the temporary folder.
+    /// Absolute, since a node runs in a folder of the run.
     path: PathBuf,
     arguments: Vec<OsString>,
+    is_wasm: bool,
+    preloads: Preloads,
 }
 
 impl Program {
+    /// A bare name that is no file here is looked up on the PATH: it is an interpreter, and its arguments may name files.
     pub fn new(path: &Path, arguments: &[OsString]) -> Result<Self> {
-        let name = path.display();
-        let file = fs::metadata(path).with_context(|| format!("the program {name} cannot be found"))?;
-        ensure!(file.is_file(), "{name} is not a file: expected one executable file");
-        ensure!(file.permissions().mode() & 0o111 != 0, "{name} is not executable: run chmod +x on it");
-        Ok(Self { path: std::path::absolute(path)?, arguments: arguments.to_vec() })
+        let (name, preloads) = (path.display(), Preloads::write()?);
+        if let Some(interpreter) = on_path(path).filter(|_| !path.exists()) {
+            ensure!(
+                path != "go",
+                "build the node first: GOOS=wasip1 GOARCH=wasm go build -o node.wasm, then --bin node.wasm"
+            );
+            let absolute = |it: &OsString| fs::canonicalize(it).map_or_else(|_| it.clone(), PathBuf::into_os_string);
+            return Ok(Self {
+                path: interpreter,
+                arguments: arguments.iter().map(absolute).collect(),
+                is_wasm: false,
+                preloads,
+            });
+        }
+        let path = fs::canonicalize(path).with_context(|| format!("the program {name} cannot be found"))?;
+        ensure!(path.is_file(), "{name} is not a file: expected one executable file");
+        let mut magic = [0; 4];
+        let is_wasm =
+            fs::File::open(&path).and_then(|mut file| file.read_exact(&mut magic)).is_ok() && magic == *b"\0asm";
+        ensure!(is_wasm || is_executable(&path), "{name} is not executable: run chmod +x on it");
+        ensure!(!is_wasm || on_path("node".as_ref()).is_some(), "{name} is WebAssembly, which needs Node 20 or later");
+        Ok(Self { path, arguments: arguments.to_vec(), is_wasm, preloads })
     }
 
-    pub fn command(&self) -> Command {
-        let mut command = Command::new(&self.path);
-        command.args(&self.arguments).current_dir(env::temp_dir()).env_remove("SWITCHYARD_SEED");
+    /// The command of a node that works in `folder`. With its time and a seed, it is offered virtual time.
+    pub fn command(&self, folder: &Path, offer: Option<(Time, u64)>) -> Command {
+        let mut command = if self.is_wasm { self.preloads.wasi_host(&self.path) } else { Command::new(&self.path) };
+        command.args(&self.arguments).current_dir(folder).env("TMPDIR", folder).env_remove("SWITCHYARD_SEED");
+        if let Some((now, seed)) = offer {
+            command.env("SWITCHYARD_SEED", seed.to_string()).env("SWITCHYARD_NOW", now.0.to_string());
+            if !self.is_wasm {
+                self.preloads.inject(&mut command, seed);
+            }
+        }
         command
     }
 
@@ -33,4 +63,14 @@ impl Program {
         let hint = if is_script { "; a script must name its interpreter, as in #!/usr/bin/env python3" } else { "" };
         format!("cannot be started from {}: {error}{hint}", self.path.display())
     }
+}
+
+fn is_executable(path: &Path) -> bool {
+    fs::metadata(path).is_ok_and(|file| file.is_file() && file.permissions().mode() & 0o111 != 0)
+}
+
+fn on_path(name: &Path) -> Option<PathBuf> {
+    let folders = env::var_os("PATH").filter(|_| name.parent() == Some("".as_ref()))?;
+    std::path::absolute(env::split_paths(&folders).map(|folder| folder.join(name)).find(|path| is_executable(path))?)
+        .ok()
 }

@@ -111,7 +111,9 @@ impl Snippet<'_> {
             ("loading", "lazy"),
             ("frameborder", "0"),
         ];
-        tag("iframe", &attributes) + "</iframe>"
+        // A student copies a code or a script.
+        let allowed = self.wanted.exercise.as_ref().map(|_| ("allow", "clipboard-write"));
+        tag("iframe", &attributes.into_iter().chain(allowed).collect::<Vec<_>>()) + "</iframe>"
     }
 
     fn picture(&self) -> String {

@@ -3,6 +3,7 @@
 use crate::book::read;
 use crate::learn::{self, element::escaped};
 use anyhow::Result;
+use switchyard::exercise::{Assignment, CODE_EXERCISES};
 use switchyard_picture::text::Lang;
 
 /// The form, hidden until its script runs. It is one line, so that Markdown leaves it as it is.
@@ -19,17 +20,25 @@ pub fn form(lang: Lang) -> Result<String> {
     };
     let kinds = format!(
         "<select name=\"kind\" data-testid=\"scorm-kind\"><option value=\"lesson\">{}</option>\
-         <option value=\"exercise\">{}</option><option value=\"own\">{}</option></select>",
+         <option value=\"exercise\">{}</option><option value=\"coding\">{}</option><option value=\"own\">{}</option></select>",
         say("A whole lesson", "一整课"),
         say("A lesson's exercise", "某一课的练习"),
+        say("A code exercise", "编程练习"),
         say("An exercise of your own", "自己编写的练习"),
     );
     let lesson = format!("<select name=\"lesson\" data-testid=\"scorm-lesson\">{options}</select>");
+    let codings = CODE_EXERCISES.iter().filter_map(|(key, _)| {
+        let title = escaped(Assignment::builtin(key)?.file().title.say(lang.code()));
+        Some(format!("<option value=\"{key}\">{title}</option>"))
+    });
+    let coding =
+        format!("<select name=\"coding\" data-testid=\"scorm-coding\">{}</select>", codings.collect::<String>());
     let link = "<input name=\"link\" type=\"text\" required spellcheck=\"false\" data-testid=\"scorm-link\">";
     let title = "<input name=\"heading\" type=\"text\" required maxlength=\"100\" data-testid=\"scorm-title\">";
     let fields = [
-        field("lesson exercise own", say("What to pack", "打包内容"), &kinds),
+        field("lesson exercise coding own", say("What to pack", "打包内容"), &kinds),
         field("lesson exercise", say("Lesson", "课程"), &lesson),
+        field("coding", say("Exercise", "练习"), &coding),
         field("own", say("The exercise's link", "练习的链接"), link),
         field("own", say("Title in the course system", "在教学平台中的标题"), title),
     ];

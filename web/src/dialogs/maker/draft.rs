@@ -8,7 +8,7 @@ use super::words::both;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::Time;
-use switchyard::exercise::{Assignment, ExerciseFile, Goal, Words};
+use switchyard::exercise::{Assignment, ExerciseFile, Goal, Judge, Words};
 use switchyard::scenario::{Scenario, Step};
 use switchyard::script::Script;
 use switchyard::session::Session;
@@ -94,10 +94,12 @@ pub struct Draft {
 }
 
 /// What the teacher should know of an exercise before handing it out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
     /// Doing nothing solves it.
     Idle,
+    /// This script, which has no idea in it, passes every test.
+    Trivial(String),
     /// What the teacher did solves it.
     Solved,
     /// No solution is known.
@@ -161,10 +163,13 @@ impl Draft {
         code.fill(&mut file, &scenario);
         let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
         let coding = assignment.coding().ok_or_else(lacking)?;
-        let passes = |script: &Script| coding.judge(script, &coding.seeds()).iter().all(|judged| judged.passed);
-        let finding = match scenario.policies.script(code.role) {
-            _ if passes(&coding.start()) => Finding::Idle,
-            Some(own) if passes(own) => Finding::Solved,
+        // A judge for each seed, so that a script is dropped at the first that it fails with.
+        let judges: Vec<_> = coding.seeds().into_iter().map(|seed| Judge::new(coding, &[seed])).collect();
+        let passes = |script: &Script| judges.iter().flat_map(|judge| judge.judge(script)).all(|judged| judged.passed);
+        let finding = match (coding.trivial_scripts().into_iter().find(passes), scenario.policies.script(code.role)) {
+            (Some(trivial), _) if trivial == coding.start() => Finding::Idle,
+            (Some(trivial), _) => Finding::Trivial(trivial.source().to_owned()),
+            (None, Some(own)) if passes(own) => Finding::Solved,
             _ => Finding::Untried,
         };
         Ok((assignment, finding))
@@ -286,6 +291,17 @@ mod tests {
         let yaml = to_yaml(assignment.file());
         assert!(!yaml.contains("task.work") && yaml.contains("at most 1 × that of “Shortest job first”"), "{yaml}");
         assert_eq!(Assignment::parse(&assignment.link()).unwrap().file(), assignment.file());
+    }
+
+    #[test]
+    fn a_script_with_no_idea_that_passes_is_named() {
+        switchyard_script::install();
+        let role = switchyard::script::Role::Queue;
+        let mut code = Code { start: "fn key(task, now) { -task.work }".to_owned(), ..Code::new(role) };
+        (code.bounds[0].rival, code.bounds[0].max) = (Some(0), 1.0);
+        let run = CapturedRun::of(&Session::new(switchyard_picture::script::sample(role).0).unwrap(), String::new());
+        let (_, finding) = Draft { code: Some(code), ..Draft::new(run) }.made(Lang::En).unwrap();
+        assert_eq!(finding, Finding::Trivial("fn key(task, now) { 0 }".to_owned()));
     }
 
     #[test]

@@ -12,7 +12,7 @@ use switchyard::exercise::{Judge, Judged, Judging, Test};
 use switchyard::script::Script;
 use switchyard_picture::script::verdict::judgement;
 use switchyard_picture::text::Text;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use yew::{Component, Context, Html, Properties, html};
 
 /// The steps that the tests take between 2 turns of the page.
@@ -122,13 +122,9 @@ impl Tests {
         }
         let (emit, source, lang) = (scene.emit.clone(), script.source().to_owned(), scene.ui.lang);
         let copy = move |_| {
-            let (written, emit) = (browser::copy(&source), emit.clone());
+            let (is_copied, emit) = (browser::copied(&source), emit.clone());
             spawn_local(async move {
-                let is_copied = match written {
-                    Some(written) => JsFuture::from(written).await.is_ok(),
-                    None => false,
-                };
-                emit.emit(Command::ShowNote(lang.translate(if is_copied {
+                emit.emit(Command::ShowNote(lang.translate(if is_copied.await {
                     Text::QuoteCopied
                 } else {
                     Text::QuoteNotCopied

@@ -9,6 +9,7 @@ host falls back to real time.
 from __future__ import annotations
 
 import _thread
+import builtins
 import datetime
 import io
 import math
@@ -30,6 +31,8 @@ if TYPE_CHECKING:
 
 EPOCH_US = 1_800_000_000_000_000
 """What the wall clock shows at the start of a run."""
+POLL_S = 0.01
+"""How long a loop that polls is made to wait for input, so that time passes."""
 
 
 class Host:
@@ -40,6 +43,15 @@ class Host:
         self.lines: io.BufferedReader | None = None
         self.feed = -1
         self.unfed = b""
+        self.polls = 0
+        self.polls_max = 1_000
+
+    def is_spinning(self) -> bool:
+        """Counts a wait of no length. A program that has once made many in a row is taken to poll in a loop."""
+        self.polls += 1
+        if self.polls > self.polls_max:
+            self.polls_max = 3
+        return self.polls > self.polls_max
 
     def tick(self) -> int:
         """Reading the clock takes 1 µs, so that no 2 readings are equal and a loop that watches the clock ends."""
@@ -49,7 +61,6 @@ class Host:
     def idle(self, until_us: int | None) -> None:
         """Waits for the host's next line, unless the program has yet to get all of the last."""
         if self.lines and not self.unfed:
-            sys.stdout.flush()
             os.write(1, b'{"idle":%b}\n' % (b"null" if until_us is None else b"%d" % until_us))
             self.take(self.lines.readline())
         # A stream of asyncio would keep the rest of a long line for later, and the node would seem idle.
@@ -74,6 +85,7 @@ class Host:
     def take(self, line: bytes) -> None:
         if not line:
             os._exit(0)
+        self.polls = 0
         if line.startswith(b'{"now":'):
             now, _, rest = line[7:].partition(b",")
             self.now_us = max(self.now_us, int(now.rstrip(b"}\n")))
@@ -103,6 +115,8 @@ def wait(is_ready: Callable[[], object], timeout: float | None = None) -> None:
     """Lets the other threads run, and time pass."""
     if not host.lines:
         host.join()
+    if timeout is not None and timeout <= 0 and host.is_spinning():
+        timeout = POLL_S
     is_endless = timeout is None or timeout == math.inf
     turn = Turn(is_ready, None if is_endless else host.now_us + math.ceil((timeout or 0) * 1e6))
     waiting.append(turn)
@@ -162,6 +176,14 @@ class Input(io.FileIO):
         return super().readinto(buffer) or 0
 
 
+def open_in_turn(file: Any, mode: str = "r", *rest: Any, **named: Any) -> Any:
+    """A second reader of descriptor 0 would block without giving up its turn."""
+    if file == 0:
+        return sys.stdin.buffer if "b" in mode else sys.stdin
+    return real_open(file, mode, *rest, **named)
+
+
+real_open: Any = open
 internals: Any = threading
 alive: list[threading.Thread] = []
 
@@ -209,6 +231,7 @@ def take_threads() -> None:
     replace(threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, _shutdown=shut_down)
     replace(threading.Thread, start=start, join=join, is_alive=lambda it: it in alive or it is threading.main_thread())
     replace(queue, SimpleQueue=vars(queue)["_PySimpleQueue"])
+    replace(builtins, open=open_in_turn)
     replace(select, select=select_in_turn)
     replace(selectors.SelectSelector, _select=staticmethod(select_in_turn))
     replace(selectors, DefaultSelector=selectors.SelectSelector)

@@ -39,6 +39,12 @@ impl World {
         members.into_iter().flatten().filter_map(|member| Some((member.node, member.retiring?.1))).collect()
     }
 
+    /// The mean of the replicas that a service was to have at its autoscaler's looks.
+    pub(in crate::world) fn mean_replicas(&self, service: &str) -> Option<f64> {
+        let (sum, looks) = self.scalers().iter().find(|scaler| scaler.view.name == service)?.desired;
+        (looks > 0).then(|| sum as f64 / looks as f64)
+    }
+
     pub(super) fn scalers(&self) -> &[Scaler] {
         if self.is_elastic() { &self.elastic().scalers } else { &[] }
     }

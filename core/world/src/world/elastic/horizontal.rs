@@ -38,6 +38,8 @@ pub(super) struct Scaler {
     /// For readers only: no decision depends on these two.
     pub turn: Option<ScalingTurn>,
     pub loads: Vec<(Time, f64)>,
+    /// The replicas desired at each look so far: their sum, and the number of looks.
+    pub desired: (u64, u64),
     /// Thousandths of a processor: what a container requests, and what it uses while it warms up.
     cpu: [u32; 2],
     rule: Autoscaler,
@@ -64,6 +66,7 @@ impl World {
             view: AutoscalerView { name: spec.service.clone(), peak: setup.spec.replicas, ..AutoscalerView::default() },
             turn: None,
             loads: Vec::new(),
+            desired: (0, 0),
             cpu: [request, most],
             rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
             script: self.setup.policies.script(Role::Autoscaler).map(|script| {
@@ -93,6 +96,7 @@ impl World {
         let may_act = self.serving_control().is_some() && self.services.has_orders_left() && record.replicas > 0;
         let scaler = &mut state!(self).scalers[usize::from(place)];
         let from = record.replicas;
+        scaler.desired = (scaler.desired.0 + u64::from(from), scaler.desired.1 + 1);
         let (by_metric, demand, measured) = scaler.measure(&mut self.workers, spec, now, from.into(), unready);
         let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
         let (asked, replicas) = ((recommended, basis), (from, from));

@@ -89,6 +89,13 @@ impl Facts for World {
             "tally.completed" => Some(self.counts.completed as f64),
             "tally.arrived" => Some(self.counts.arrived as f64),
             "tally.rejected" => Some(self.counts.rejected as f64),
+            // The released views have no field for these 2.
+            "tally.interrupted" => Some((self.counts.preempted + self.counts.slices_ended) as f64),
+            _ if let Some(service) =
+                name.strip_prefix("autoscalers.").and_then(|it| it.strip_suffix(".mean_replicas")) =>
+            {
+                self.mean_replicas(service)
+            }
             name => figure(&self.view(), name),
         }
     }

@@ -261,6 +261,7 @@ impl World {
             item = self.roll_back(id.node, item, cause.or(started), sink);
         }
         self.counts.preempted += u64::from(stopped == Stopped::Recalled);
+        self.counts.slices_ended += u64::from(stopped == Stopped::SliceOver);
         let Item { task, attempt, unspent, .. } = item;
         let remaining = item.left.get();
         let why = DecisionReason { rule, among: self.why.len() as u32 };

@@ -66,8 +66,7 @@ fn steps(values: &[f32], bucket: Duration, least: u64, factor: f64) -> Vec<(Time
     let values: Vec<_> = values.iter().map(|value| f64::from(*value) * factor).collect();
     let means = join(&values, count as usize);
     let end = (means.len() as u64 * count).min(values.len() as u64);
-    let mut points: Vec<_> =
-        (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean)).collect();
+    let mut points: Vec<_> = (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean)).collect();
     points.extend(points.last().map(|last| (Time(end * bucket.0), last.1)));
     points
 }

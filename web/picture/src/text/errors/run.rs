@@ -8,6 +8,8 @@ macro_rules! lines {
 }
 
 lines! {
+    "a code exercise has a test that is no guard", "编程练习至少要有一项不是 guard 的测试";
+    "a code exercise has more seeds than variants, so that each is run", "编程练习的种子数必须多于 variants 的数量，才能每种都运行到";
     "detectors, healing, alarms and redundancy never stop: set until to end the run", "检测器、自愈、告警和冗余不会自行停止：请写明运行何时结束";
     "autoscalers and data never stop: set until to end the run", "自动伸缩和数据迁移不会自行停止：请写明运行何时结束";
     "jobs wait until nodes have room: say binding: late", "作业要等节点有空位才分配：请写 binding: late";

@@ -19,6 +19,10 @@ sections! { $ embed:
     TaskApply: "Apply from now on", "从现在起采用";
     TaskFinish: "Run to the end", "运行到结束";
     TaskHint: "A hint", "提示";
+    SolvedEarlier: "You have solved this before, with this code:", "你之前已经完成，完成码是：";
+    TaskStudent: "Your student id. It becomes part of your code", "你的学号（会写进完成码）";
+    TaskFor: "For the student id {0}", "学号：{0}";
+    TaskNotCopied: "The browser did not let the page copy. The code is selected: copy it yourself.", "浏览器不允许复制。完成码已选中，请自行复制。";
     TaskCopy: "Copy the code", "复制完成码";
     GoalOpen: "not reached yet", "尚未达到";
     GoalReached: "reached", "已达到";

@@ -59,6 +59,7 @@ sections! { $ maker:
     MakeFactorSaid: "The {0} is at most {1} × that of “{2}”.", "{0}不超过“{2}”的 {1} 倍。";
     MakeUsualCode: "Change the script so that every test passes.", "修改脚本，让全部测试通过。";
     MakeNeedsTest: "Add a test.", "请添加测试。";
+    MakeCodeTrivial: "A script with no idea in it passes every test: {0}. Tighten a bound, or make the load harder.", "一个毫无思路的脚本也能通过全部测试：{0}。请收紧上限，或加重负载。";
     MakeCodeIdle: "The script that students begin with passes already. Tighten a bound.", "初始脚本已经能通过全部测试。请收紧上限。";
     MakeCodeSolved: "Your script passes and the students' first one does not. Yours is not part of the exercise.", "你的脚本能通过，初始脚本不能。练习中不包含你的脚本。";
     MakeCodeUntried: "The students' first script does not pass. Try the exercise to see that it can be solved.", "初始脚本不能通过。请试做一遍，确认它有解。";

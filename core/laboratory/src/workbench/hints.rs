@@ -1,0 +1,95 @@
+//! What a run shows beside its verdict: likely mistakes of the node, and doubts that come from the machine.
+
+use super::run::Sign;
+use super::{Reason, Run, count};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::clock::Duration;
+use switchyard_history::workload::{Entry, Failure, Kind, Workload, operations};
+
+/// The findings that say only that something had not happened in time. All others hold however slow the machine is.
+const LATE: [&str; 8] =
+    ["lost", "missing", "wrong-sum", "unseen", "no-final-read", "never-ok", "unavailable", "not-replicated"];
+
+impl Run {
+    /// Sentences about likely mistakes. Some are only of interest when the run `has_failed`.
+    pub(super) fn hints(&self, has_failed: bool) -> Vec<String> {
+        let signs = self.signs.iter().filter(|(sign, _)| has_failed || **sign != Sign::StaleRead);
+        let mut hints: Vec<_> = signs.map(|(_, sentence)| sentence.clone()).collect();
+        if has_failed {
+            hints.extend(self.lost_append());
+            let late = self.history.iter().filter(|it| it.is_final && it.error == Some(Failure::Timeout)).count();
+            hints.extend((late > 0).then(|| format!("{} got no answer in time.", count(late, "final operation"))));
+        }
+        hints
+    }
+
+    /// Why a failure in real time may be the machine's, as a clause.
+    pub(super) fn doubt(&self, reason: &Reason) -> Option<String> {
+        let lag = self.lag?;
+        match reason.name.as_str() {
+            // Latencies add up over hops, and messages on a timer are spread over fewer operations.
+            "threshold" => (self.overload())
+                .or_else(|| {
+                    (lag.wait > Duration::from_millis(1)).then(|| format!("nodes waited {} for a processor", lag.wait))
+                })
+                .or_else(|| {
+                    (2 * self.script.calls.len() < self.planned).then(|| "most operations were dropped".to_owned())
+                }),
+            name => self.overload().filter(|_| LATE.contains(&name)),
+        }
+    }
+
+    /// How the machine fell behind, as a clause.
+    pub(super) fn overload(&self) -> Option<String> {
+        let lag = self.lag?;
+        let starved = || format!("a node waited for a processor during {:.0} % of the run", lag.share * 100.0);
+        let late = || format!("the host was up to {:.1} s late", lag.host.as_secs_f64());
+        (lag.share > 0.1).then(starved).or_else(|| (lag.host > Duration::SECOND).then(late))
+    }
+
+    /// The transactions that succeeded, in the order of their invocations: the invocation and the outcome.
+    fn committed(&self) -> impl Iterator<Item = (&Entry, &Entry)> {
+        let pairs = operations(&self.history).into_iter();
+        let pairs = pairs.filter_map(|(call, outcome)| Some((&self.history[call], &self.history[outcome?])));
+        pairs.filter(|(_, outcome)| outcome.kind == Kind::Ok)
+    }
+
+    fn lost_append(&self) -> Option<String> {
+        let mut appended = BTreeMap::<String, Vec<(&Value, &Entry)>>::new();
+        for (call, outcome) in self.committed().filter(|_| self.test.workload == Workload::TxnListAppend) {
+            for step in steps(outcome) {
+                let (key, earlier) = (&step[1], appended.entry(step[1].to_string()).or_default());
+                let has = |item| step[2].as_array().is_some_and(|list| list.contains(item));
+                if step[0] != "r" {
+                    earlier.push((&step[2], outcome));
+                } else if let Some((item, by)) = earlier.iter().find(|(item, by)| by.time < call.time && !has(*item)) {
+                    let (writer, reader) = (&by.node, &call.node);
+                    return Some(format!(
+                        "{writer} acknowledged the append of {item} to key {key}, and a later read of {reader} lacks it."
+                    ));
+                }
+            }
+        }
+        None
+    }
+
+    /// The first node that has read no register which was written through another.
+    pub(super) fn isolated_node(&self) -> Option<&str> {
+        let register = |step: &Value| (step[1].as_u64(), step[2].as_u64());
+        let invocations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke);
+        let writes = invocations
+            .flat_map(|call| steps(call).filter(|step| step[0] == "w").map(|step| (register(step), &call.node)));
+        let writers: BTreeMap<_, _> = writes.collect();
+        let reads_others = |outcome: &&Entry| {
+            steps(outcome).any(|step| writers.get(&register(step)).is_some_and(|writer| **writer != outcome.node))
+        };
+        let connected: BTreeSet<_> =
+            self.committed().map(|(_, outcome)| outcome).filter(reads_others).map(|it| &it.node).collect();
+        self.test.nodes.iter().find(|node| !connected.contains(node)).map(String::as_str)
+    }
+}
+
+fn steps(entry: &Entry) -> impl Iterator<Item = &Value> {
+    entry.value.as_array().into_iter().flatten()
+}

@@ -1,0 +1,81 @@
+//! The files of a download, by student.
+//!
+//! Moodle and Canvas put the student into the name of a folder or file. In any other download each folder is a student, and so is
+//! each file that lies beside the folders.
+
+use super::File;
+use anyhow::Result;
+use std::collections::BTreeMap;
+
+/// What one student handed in.
+pub struct Handin<'a> {
+    /// The folder or file that is the student's.
+    pub path: String,
+    /// The student, as far as the path tells.
+    pub name: String,
+    /// The number that the course system has for the student; may be empty.
+    pub id: String,
+    /// Not empty.
+    pub files: Vec<&'a File>,
+}
+
+/// The students in the order of their paths.
+pub fn by_student<'a>(files: &[&'a File]) -> Vec<Handin<'a>> {
+    let paths: Vec<Vec<_>> = files.iter().map(|file| file.path.split('/').collect()).collect();
+    let is_shared = |depth: &usize| paths.iter().all(|path| path.len() > depth + 1 && path[*depth] == paths[0][*depth]);
+    let shared = (0..paths.first().map_or(0, Vec::len)).take_while(is_shared).count();
+    let mut students = BTreeMap::new();
+    for (file, path) in files.iter().zip(&paths) {
+        // A folder above the download may happen to have a name like one of Canvas.
+        let named = |(depth, part): (usize, &&str)| {
+            let in_canvas = || canvas(part).filter(|_| depth + 1 == path.len() || part.ends_with(".zip"));
+            Some((depth, moodle(part).or_else(in_canvas)?))
+        };
+        let plain = || {
+            let part = path[shared];
+            let is_file = shared + 1 == path.len() || part.ends_with(".zip");
+            let stem = part.rsplit_once('.').filter(|_| is_file).map_or(part, |(stem, _)| stem);
+            (shared, (stem.to_owned(), String::new()))
+        };
+        let (depth, (name, id)) = path.iter().enumerate().find_map(named).unwrap_or_else(plain);
+        let new = || Handin { path: path[..=depth].join("/"), name: name.clone(), id: id.clone(), files: Vec::new() };
+        students.entry((name.clone(), id.clone())).or_insert_with(new).files.push(*file);
+    }
+    students.into_values().collect()
+}
+
+/// `NAME_NUMBER_assignsubmission_…`.
+fn moodle(part: &str) -> Option<(String, String)> {
+    let (name, number) = part.split_once("_assignsubmission_")?.0.rsplit_once('_')?;
+    Some((name.to_owned(), number.to_owned()))
+}
+
+/// `NAME_[LATE_]USER_FILE_…`, or for a text or a link `NAME_[LATE_]USER_text.html`.
+fn canvas(part: &str) -> Option<(String, String)> {
+    let is_number = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit());
+    let words: Vec<_> = part.split('_').filter(|word| !word.eq_ignore_ascii_case("late")).collect();
+    let is_canvas = match words[..] {
+        [_, user, "text.html" | "link.html"] => is_number(user),
+        [_, user, file, _, ..] => is_number(user) && is_number(file) && file.len() > 2,
+        _ => false,
+    };
+    is_canvas.then(|| (words[0].to_owned(), words[1].to_owned()))
+}
+
+/// CSV with a row for each file: its student, and its text or why it has none.
+///
+/// # Errors
+/// The texts are too long.
+pub fn table(files: &[File]) -> Result<String> {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    writer.write_record(["Name", "ID", "Answer", "Not read"])?;
+    for Handin { name, id, files, .. } in by_student(&files.iter().collect::<Vec<_>>()) {
+        for file in files {
+            let (text, error) =
+                file.text().map_or_else(|it| (String::new(), format!("{it:#}")), |it| (it, String::new()));
+            writer.write_record([&name, &id, &text, &error])?;
+            anyhow::ensure!(writer.get_ref().len() <= super::TEXT_MAX, "the files have more than 4 MB of text");
+        }
+    }
+    Ok(String::from_utf8(writer.into_inner()?)?)
+}

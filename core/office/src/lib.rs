@@ -1,0 +1,68 @@
+//! What course systems and office programs save, as plain text. All input is untrusted.
+//!
+//! It is a crate apart from the importers, so that the page, the engine and the library do not carry its dependencies. On its
+//! own it promises no compatibility.
+
+mod archive;
+mod download;
+mod workbook;
+
+use anyhow::{Result, ensure};
+use switchyard_import::decoded;
+
+pub use archive::{Budget, is_archive, unpack};
+pub use download::{Handin, by_student, table};
+
+/// The longest text, in bytes.
+pub const TEXT_MAX: usize = 4_000_000;
+
+/// A file in memory.
+#[derive(Clone)]
+pub struct File {
+    /// With `/` between its parts.
+    pub path: String,
+    /// Its content, or why that could not be had.
+    pub bytes: Result<Vec<u8>, String>,
+}
+
+impl File {
+    /// The last part of its path.
+    pub fn name(&self) -> &str {
+        self.path.rsplit('/').next().unwrap_or_default()
+    }
+
+    /// True when its name has one of these endings, in any case.
+    pub fn has_ending(&self, endings: &[&str]) -> bool {
+        self.name().rsplit_once('.').is_some_and(|(_, own)| endings.iter().any(|it| it.eq_ignore_ascii_case(own)))
+    }
+
+    /// # Errors
+    /// Why it is no text.
+    pub fn text(&self) -> Result<String> {
+        text(self.bytes.as_ref().map_err(|error| anyhow::anyhow!("{error}"))?)
+    }
+}
+
+/// The text of a file in any encoding that Windows saves in. A workbook becomes CSV, and so does an archive of submissions.
+///
+/// # Errors
+/// What the bytes look like instead.
+pub fn class_text(bytes: &[u8]) -> Result<String> {
+    if is_archive(bytes) { table(&unpack("", bytes, &mut Budget::default())?) } else { text(bytes) }
+}
+
+fn text(bytes: &[u8]) -> Result<String> {
+    ensure!(bytes.len() <= TEXT_MAX, "the file has more than {} MB", TEXT_MAX / 1_000_000);
+    match archive::office_part(bytes) {
+        Some("xl/workbook.xml") => return workbook::csv(bytes),
+        Some(_) => anyhow::bail!("the file is an office document: expected plain text, CSV or xlsx"),
+        None => {}
+    }
+    let in_gbk = || Some(decoded(gbk(bytes)?.as_bytes()).ok()?.into_owned());
+    Ok(decoded(bytes).map(Into::into).or_else(|error| in_gbk().ok_or(error))?)
+}
+
+fn gbk(bytes: &[u8]) -> Option<String> {
+    let is_utf8 = std::str::from_utf8(bytes).is_ok();
+    Some(encoding_rs::GB18030.decode_without_bom_handling_and_without_replacement(bytes).filter(|_| !is_utf8)?.into())
+}

@@ -1,0 +1,72 @@
+//! What course systems and forms call their columns: Moodle, Canvas, and the forms of Google and Microsoft, in English and Chinese.
+
+/// What a column holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    Id,
+    /// An id or a mail address.
+    Account,
+    Name,
+    FirstName,
+    LastName,
+    Mail,
+    /// Why a file could not be read.
+    Unread,
+    /// Neither the student nor an answer.
+    Skipped,
+    Answer,
+}
+
+/// Of two columns for one field, that with the earlier heading is taken.
+const HEADINGS: [(Field, &str); 9] = [
+    (
+        Field::Id,
+        "id number|student id|student number|student no|学号|matriculation number|sis id|sis user id|user id|id|identifier",
+    ),
+    (Field::Account, "username|user name|login|login id|sis login id|用户名"),
+    (Field::Name, "full name|student name|name|姓名|学生姓名|student|学生|名称|name1|name2"),
+    (Field::FirstName, "first name|firstname|given name|名|名字"),
+    (Field::LastName, "last name|lastname|surname|family name|姓|姓氏"),
+    (Field::Mail, "email address|email|e mail|mail|email1|email2|电子邮件地址|电子邮件|电子邮箱|邮箱|email地址"),
+    (Field::Unread, "not read"),
+    (
+        Field::Skipped,
+        "timestamp|start time|completion time|started on|completed|time taken|submitted|state|status|section|attempt|\
+         时间戳记|开始时间|完成时间|提交时间|状态|班级",
+    ),
+    (Field::Answer, "code|codes|completion code|answer|response|script|完成码"),
+];
+
+fn words(heading: &str) -> String {
+    let heading = heading.split(['(', '（']).next().unwrap_or_default().to_lowercase();
+    heading
+        .split(|letter: char| !letter.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// The field of a heading that is known word for word, and its rank among those of the field.
+pub fn exact(heading: &str) -> Option<(Field, usize)> {
+    let heading = words(Some(heading).filter(|heading| heading.len() < 200)?);
+    HEADINGS.iter().find_map(|(field, all)| Some((*field, all.split('|').position(|known| known == heading)?)))
+}
+
+/// The same for any heading. That of a form is a question, such as "What is your student ID?".
+pub fn field(heading: &str) -> (Field, usize) {
+    let text = words(heading);
+    let has = |word: &str| text.split(' ').any(|own| own == word);
+    // Moodle repeats each question and its model answer in every row.
+    let is_numbered = |start: &str| text.strip_prefix(start).is_some_and(|rest| rest.trim().parse::<u32>().is_ok());
+    let asked = match () {
+        () if ["question", "right answer", "题目", "正确答案"].into_iter().any(is_numbered) => Field::Skipped,
+        () if has("code") || has("script") || text.contains("完成码") => Field::Answer,
+        () if text.contains("学号") || has("student") && (has("id") || has("number")) => Field::Id,
+        () if text.contains("邮箱") || has("email") || has("mail") => Field::Mail,
+        () if has("name") && has("first") && !has("last") => Field::FirstName,
+        () if has("name") && has("last") && !has("first") => Field::LastName,
+        () if text.contains("姓名") || has("name") && (has("your") || has("full") || has("first")) => Field::Name,
+        () => Field::Answer,
+    };
+    exact(heading).unwrap_or((asked, usize::MAX))
+}

@@ -1,0 +1,48 @@
+//! The text of an answer that was typed into a course system, which saves it as HTML.
+
+use html5ever::tokenizer::states::RawKind;
+use html5ever::tokenizer::{BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer};
+use std::cell::{Cell, RefCell};
+
+/// What is not the answer. Canvas names the assignment in a heading.
+const SKIPPED: [&str; 4] = ["title", "style", "script", "h1"];
+const LINES: [&str; 6] = ["br", "p", "div", "li", "pre", "tr"];
+
+#[derive(Default)]
+struct Text {
+    text: RefCell<String>,
+    is_skipped: Cell<bool>,
+}
+
+impl TokenSink for Text {
+    type Handle = ();
+
+    fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
+        let mut text = self.text.borrow_mut();
+        match token {
+            Token::TagToken(tag) if SKIPPED.contains(&&*tag.name) => {
+                self.is_skipped.set(tag.kind == TagKind::StartTag);
+                if self.is_skipped.get() {
+                    return TokenSinkResult::RawData(RawKind::Rawtext);
+                }
+            }
+            Token::TagToken(tag) if LINES.contains(&&*tag.name) && !text.ends_with('\n') => text.push('\n'),
+            Token::TagToken(tag) => {
+                let links = tag.attrs.iter().filter(|it| &*it.name.local == "href" && it.value.contains('#'));
+                text.extend(links.map(|link| format!("\n{}\n", link.value)));
+            }
+            Token::CharacterTokens(part) if !self.is_skipped.get() => text.push_str(&part),
+            _ => {}
+        }
+        TokenSinkResult::Continue
+    }
+}
+
+pub fn text(html: &str) -> String {
+    let input = BufferQueue::default();
+    input.push_back(html.into());
+    let tokenizer = Tokenizer::new(Text::default(), Default::default());
+    let _ = tokenizer.feed(&input);
+    tokenizer.end();
+    tokenizer.sink.text.into_inner()
+}

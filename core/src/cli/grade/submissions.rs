@@ -1,0 +1,88 @@
+//! From arguments to students: an argument is a code, a link, a file, a table of answers, or a folder or archive of these.
+
+use super::{Grader, html};
+use crate::cli::input;
+use anyhow::Result;
+use std::collections::BTreeMap;
+use std::path::Path;
+use switchyard::class::{self, Roll, Student};
+use switchyard::{exercise, hint, link};
+use switchyard_office::{File, by_student};
+
+/// What may be the export of a quiz or a form.
+const TABLES: [&str; 3] = ["csv", "tsv", "xlsx"];
+
+/// All that one student handed in.
+pub struct Submission {
+    /// The file or folder, or in a table the student.
+    pub name: String,
+    /// The student's number on the roll.
+    pub student: usize,
+    /// Empty when nothing was handed in.
+    pub files: Vec<File>,
+}
+
+/// The students in the order of the arguments. With `is_one`, a folder or an archive is one student's.
+pub fn read(arguments: &[String], grader: &dyn Grader, is_one: bool) -> (Vec<Submission>, Roll) {
+    let (mut submissions, mut roll, mut indices) = (Vec::<Submission>::new(), Roll::default(), BTreeMap::new());
+    for argument in arguments {
+        for (name, student, files) in handed_in(argument, grader, is_one) {
+            // Two arguments are one student only by what a course system says.
+            let is_known = !student.id.is_empty() || !student.mail.is_empty() || name == student.name;
+            let student = roll.add(student);
+            let index = if is_known { *indices.entry(student).or_insert(submissions.len()) } else { submissions.len() };
+            match submissions.get_mut(index) {
+                Some(earlier) => earlier.files.extend(files),
+                None => submissions.push(Submission { name, student, files }),
+            }
+        }
+    }
+    (submissions, roll)
+}
+
+fn handed_in(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, Student, Vec<File>)> {
+    let of_text = |text: String| File { path: String::new(), bytes: Ok(text.into_bytes()) };
+    if !Path::new(argument).exists() && (link::is_link(argument) || exercise::name_in(argument).is_some()) {
+        return vec![(hint::cut(argument, 60), Student::default(), vec![of_text(argument.to_owned())])];
+    }
+    let files = input::download(argument);
+    let is_plain = files[0].path == argument;
+    let table = Some(&files[0]).filter(|file| is_plain && !is_one && file.has_ending(&TABLES));
+    if let Some(rows) = table.and_then(|file| class::attempts(&file.text().ok()?)) {
+        let of_row = |class::Attempt { line, student, answers, .. }| {
+            let name = Some(student.label()).filter(|it| !it.is_empty()).map_or(format!("line {line}"), str::to_owned);
+            (name, student, answers.into_iter().filter(|answer| grader.is_answer(answer)).map(of_text).collect())
+        };
+        return rows.into_iter().map(of_row).collect();
+    }
+    let all: Vec<_> = files.iter().collect();
+    let mut handins = by_student(&all);
+    let meant = handins.iter().filter(|it| it.files.iter().any(|file| grader.is_meant(file))).count();
+    // One script with notes beside it is a student's own folder.
+    let is_flat = handins.iter().all(|it| it.id.is_empty() && it.files.iter().all(|file| file.path == it.path));
+    if is_one || !is_plain && is_flat && (meant == 1 || handins.len() == 1) {
+        let name = Path::new(argument).file_stem().unwrap_or_default().to_string_lossy().into_owned();
+        handins.truncate(1);
+        (handins[0].path, handins[0].name, handins[0].files) = (argument.to_owned(), name, all);
+    }
+    let of_handin = |switchyard_office::Handin { path, name, id, files }| {
+        (
+            if is_plain { argument.to_owned() } else { path },
+            Student { name, id, ..Student::default() },
+            files.into_iter().cloned().collect(),
+        )
+    };
+    handins.into_iter().map(of_handin).collect()
+}
+
+/// The text of a file, without its markup if it is a page.
+pub fn text(file: &File) -> Result<String> {
+    let text = file.text()?;
+    Ok(if file.has_ending(&["html", "htm"]) { html::text(&text) } else { text })
+}
+
+/// The link of a run in a text, which may have other words around it.
+pub fn link_in(text: &str) -> Option<&str> {
+    let is_run = |word: &&str| word.contains('#') && link::decode(word).is_ok();
+    text.split_whitespace().take(1_000).find(is_run).or_else(|| link::is_link(text).then_some(text.trim()))
+}

@@ -1,0 +1,54 @@
+//! What a teacher has downloaded, in memory: a file, a folder or a zip archive.
+
+use anyhow::{Context as _, Result, ensure};
+use std::io::{self, Read};
+use std::path::{MAIN_SEPARATOR, Path};
+use switchyard_office::{Budget, File, TEXT_MAX, is_archive, unpack};
+use walkdir::WalkDir;
+
+/// The largest archive, in bytes.
+const ARCHIVE_MAX: usize = 500_000_000;
+
+/// The files at `path`; not empty. What cannot be had is a file with an error, and has `path` itself if that is all of it.
+pub fn download(path: &str) -> Vec<File> {
+    files(path).unwrap_or_else(|error| vec![File { path: path.to_owned(), bytes: Err(format!("{error:#}")) }])
+}
+
+fn files(path: &str) -> Result<Vec<File>> {
+    let (mut budget, mut files) = (Budget::default(), Vec::new());
+    if !Path::new(path).is_dir() {
+        let bytes = if path == "-" { start(io::stdin().lock())? } else { read(Path::new(path))? };
+        if !is_archive(&bytes) {
+            return Ok(vec![File { path: path.to_owned(), bytes: Ok(bytes) }]);
+        }
+        files = unpack(path, &bytes, &mut budget)?;
+    }
+    let walk = WalkDir::new(path).min_depth(1).sort_by_file_name().into_iter();
+    let walk = walk.filter_entry(|entry| !Budget::skips(&entry.file_name().to_string_lossy()));
+    // A link could lead to the teacher's own files.
+    for entry in
+        walk.take_while(|_| path != "-").filter(|entry| entry.as_ref().map_or(true, |it| it.file_type().is_file()))
+    {
+        let entry = entry?;
+        let bytes = read(entry.path()).map_err(|error| format!("{error:#}"));
+        budget.take(1, bytes.as_ref().map_or(0, Vec::len) as u64).context("the folder is refused")?;
+        files.extend(budget.expand(File { path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"), bytes }));
+    }
+    ensure!(!files.is_empty(), "it holds no file");
+    Ok(files)
+}
+
+fn read(path: &Path) -> Result<Vec<u8>> {
+    start(std::fs::File::open(path).context("the file cannot be opened")?)
+}
+
+/// All of an archive, and of any other file enough to see that it is too long.
+fn start(mut source: impl Read) -> Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    source.by_ref().take(TEXT_MAX as u64 + 1).read_to_end(&mut bytes).context("the file cannot be read")?;
+    if bytes.starts_with(b"PK") {
+        source.take(ARCHIVE_MAX as u64).read_to_end(&mut bytes).context("the file cannot be read")?;
+        ensure!(bytes.len() <= ARCHIVE_MAX, "the archive has more than {} MB", ARCHIVE_MAX / 1_000_000);
+    }
+    Ok(bytes)
+}

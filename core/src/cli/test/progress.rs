@@ -1,0 +1,28 @@
+//! A line on standard error every few seconds, so that a long test is not taken for a hung one.
+
+use crate::cli::output;
+use crate::cli::wall::Stopwatch;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+
+const INTERVAL_S: u64 = 5;
+
+/// One for all runs of a command.
+pub struct Progress {
+    stopwatch: Stopwatch,
+    /// The number of the latest interval that has its line.
+    shown: AtomicU64,
+}
+
+impl Progress {
+    pub fn start() -> Self {
+        Self { stopwatch: Stopwatch::start(), shown: AtomicU64::new(0) }
+    }
+
+    /// Prints `state` if a line is due.
+    pub fn update(&self, state: impl FnOnce() -> String) {
+        let seconds = self.stopwatch.elapsed().as_secs();
+        if self.shown.fetch_max(seconds / INTERVAL_S, Relaxed) < seconds / INTERVAL_S {
+            output::eprint_line(format_args!("running for {seconds} s: {}", state()));
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Verdicts are about the node: what learners get wrong is named, and does not pass.
+
+use super::{EXAMPLES, FIXTURES, Folder, expect};
+use std::process::Command;
+use switchyard_support::scope::{cases, has_program, needed};
+
+#[test]
+fn a_mistake_is_named() {
+    if !has_program("python3") {
+        return;
+    }
+    let (folder, node) = (Folder::new(), format!("{FIXTURES}/mistakes.py"));
+    for (flags, code, said) in [
+        ("no-reply-id -w echo --node-count 1 --time-limit 1", 1, "in_reply_to"),
+        ("skips -w broadcast --node-count 3 --time-limit 1 --rate 20 --strict", 1, "n0 never learned"),
+        // It is right as long as no other run has its folder.
+        ("file -w g-counter --node-count 1 --time-limit 1 --rate 20", 0, "Virtual time"),
+    ] {
+        expect(&mut folder.test(&node, flags), code, &[said]);
+    }
+    // This node ends only by the time limit, so that has to be short.
+    let mut unflushed = folder.switchyard("test -w echo --node-count 1 --time-limit 1 --hang-timeout 2 no-flush --bin");
+    expect(unflushed.arg(&node).env_remove("PYTHONUNBUFFERED"), 255, &["flush"]);
+}
+
+#[test]
+fn a_wrong_node_fails_each_challenge() {
+    if !has_program("python3") {
+        return;
+    }
+    let (folder, skips) = (Folder::new(), format!("{FIXTURES}/mistakes.py"));
+    expect(folder.switchyard("grade 3b --seed 0").arg(&skips), 3, &["FAIL", "n0 never learned"]);
+    let wrong = [
+        ("1", "echo_wrong"),
+        ("2", "unique_ids_wrong"),
+        ("3a", "echo"),
+        ("3c", "broadcast_flood"),
+        ("3d", "broadcast_retry"),
+        ("3e", "broadcast_retry"),
+        ("4", "g_counter_wrong"),
+        ("5a", "echo"),
+        ("5b", "kafka_wrong"),
+        ("5c", "kafka_wrong"),
+        ("6a", "echo"),
+        ("6b", "txn_rw_register_wrong"),
+        ("6c", "txn_rw_register_wrong"),
+    ];
+    for (challenge, node) in wrong.into_iter().take(cases(1, usize::MAX)) {
+        expect(
+            folder.switchyard("grade --seed 0").args([challenge, &format!("{EXAMPLES}/python/{node}.py")]),
+            3,
+            &["FAIL"],
+        );
+    }
+}
+
+#[test]
+fn a_node_in_go_repeats_its_history_and_is_shrunk_to_1_fault() {
+    if needed("go", Command::new("go").arg("version").output().ok()).is_none() || !has_program("node") {
+        return;
+    }
+    let folder = Folder::new();
+    let mut build = Command::new("go");
+    build
+        .args(["build", "-buildvcs=false", "-o"])
+        .arg(folder.0.join("node.wasm"))
+        .current_dir(format!("{EXAMPLES}/go"));
+    expect(build.envs([("GOOS", "wasip1"), ("GOARCH", "wasm")]), 0, &[]);
+    let flags = cases("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
+    let history = |_| {
+        expect(folder.test("node.wasm", flags).args(["--seed=1", "retry"]), 0, &["Valid: ", "Virtual time"]);
+        folder.read("history.edn")
+    };
+    let histories: Vec<_> = (0..cases(2, 10)).map(history).collect();
+    assert!(histories.iter().all(|history| *history == histories[0]));
+    expect(folder.test("node.wasm", flags).arg("--hunt=20"), 1, &["Shrunk to 1 fault", "never learned"]);
+}
