@@ -29,7 +29,7 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         page.says("jobs-waiting", &["8.2"]).await?;
         page.says("jobs-chart", &["(0 + ", ") ÷ 5 ="]).await?;
         page.says("job-end-2", &["28"]).await?;
-        let times = "return [...document.querySelectorAll('[data-testid=jobs-sjf] .time')].map(one => one.textContent).join(' ')";
+        let times = "return [...document.querySelectorAll('[data-testid=jobs-sjf] .drawing text')].map(one => one.textContent).filter(text => text >= 0).join(' ')";
         ensure!(page.ask::<String>(times, Vec::new()).await? == "0 8 10 14 19 28");
         // A cell that makes no sense says so, and the others stay.
         page.fill("job-4-2", "two").await?;

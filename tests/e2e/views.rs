@@ -24,7 +24,7 @@ struct Marks {
 
 const MARKS: &str = r#"
 const [word, where] = arguments;
-const found = [...document.querySelectorAll(`${where} [data-about~="${word}"]`)];
+const found = [...document.querySelectorAll(`${where} [data-about~="${word}"]:not(.span-stop)`)];
 const looks = (one) => {
   const style = getComputedStyle(one);
   const washed = style.backgroundColor !== "rgba(0, 0, 0, 0)" && one.matches(".event, tr, .lane, span");

@@ -970,12 +970,20 @@ export interface ClassEntry {
   code: string;
   /** The exercise as the code names it; empty without a code. */
   exercise: string;
+  /** The student id in the code; empty when it has none. */
+  given_to: string;
+  /** The student's id, where a column has it; else empty. */
+  id: string;
   /** The number that all entries with this code share, when several students handed it in. */
   identical: number | null;
   /** Its line in the text, counted from 1. */
   line: number;
+  /** The student's mail address, likewise. */
+  mail: string;
   /** The student; "line 7" where the text names none. */
   name: string;
+  /** The student's number in the class, from 0: namesakes have different ones. */
+  student: number;
   /** The title of a teacher's own exercise; else empty. */
   title: string;
   /** What the replay found. */
@@ -1102,7 +1110,11 @@ export type CodeVerdict =
   /** Its exercise is neither built in nor among those given. */
   | "unknown_exercise"
   /** The student's line or mail holds no code. */
-  | "no_code";
+  | "no_code"
+  /** The code was given to another student of the class. */
+  | "other_student"
+  /** A file of the student could not be read. */
+  | "not_read";
 
 /**
  * Comparison of consensus protocols under the same network conditions. Delays and losses depend only

@@ -28,7 +28,6 @@ pub const FIGURES: &[&str] = &[
     "tally.fenced",
     "tally.moved",
     "tally.preempted",
-    "tally.interrupted",
     "containers.desired",
     "containers.present",
     "containers.ready",
@@ -193,7 +192,8 @@ impl Scenario {
             _ => {
                 let others =
                     ["all.turnaround.mean", "classes.NAME.wait.p90", "workers.NAME.utilisation", "services.NAME.ready"];
-                metric("", name, &[FIGURES, &others].concat())
+                // `FIGURES` has what a view can tell, and this takes the world.
+                metric("", name, &[FIGURES, &["tally.interrupted"], &others].concat())
             }
         }
     }

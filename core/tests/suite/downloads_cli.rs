@@ -96,7 +96,8 @@ fn a_download_of_moodle_has_the_same_grades_as_a_folder_and_as_a_zip() {
 
 #[test]
 fn each_student_is_one_row_whatever_the_layout() {
-    let files: [(&str, &[u8]); 10] = [
+    let files: [(&str, &[u8]); 11] = [
+        ("quiz.txt", b"Name\tScript\na\tfn key(task, now) { task.remaining } fn preemptive() { true }\nb\t-"),
         ("canvas/a_11_901_policy.rhai", WRONG),
         ("canvas/a_LATE_11_902_policy-1.rhai", RIGHT),
         ("canvas/b_12_903_policy.rhai", WRONG),
@@ -109,7 +110,7 @@ fn each_student_is_one_row_whatever_the_layout() {
         ("quiz.csv", b"Name,Script\na,\"fn key(task, now) { task.remaining }\nfn preemptive() { true }\"\nb,\na,fn {"),
     ];
     let folder = folder("layouts", &files);
-    for arguments in ["canvas", "flat", "nested", "nested/a nested/b", "flat/a.rhai flat/b.rhai", "quiz.csv"] {
+    for arguments in ["canvas", "flat", "nested", "nested/a nested/b", "flat/a.rhai flat/b.rhai", "quiz.csv", "quiz.txt"] {
         assert_eq!(
             grades(&folder, &format!("write-shortest {arguments}"), &["student", "score"]).0,
             ["a|2", "b|0"],

@@ -92,7 +92,9 @@ fn the_text_of_a_student_stays_text() {
     let [table, csv, xml] = ["text", "csv", "junit"].map(printed);
     assert!(table.contains("</failure>") && !table.contains('\x1b') && !table.contains("\nforged"), "{table}");
     assert!(csv.contains("\n'=1+1&.rhai,0,1,0,") && csv.contains("\nmissing.rhai,,1,,"), "{csv}");
-    let document = roxmltree::Document::parse(&xml).unwrap();
+    let (xml, _) = xml.split_once("note: not read: 1 of 2").unwrap();
+    let document = roxmltree::Document::parse(xml).unwrap();
+    assert_eq!(document.root_element().attribute("errors"), Some("1"));
     let failure = document.descendants().find(|node| node.has_tag_name("failure")).unwrap();
     assert!(failure.attribute("message").unwrap().contains("</failure>&"), "{xml}");
 }

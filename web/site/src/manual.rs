@@ -43,8 +43,8 @@ pub const BOOK: Book = Book {
 const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
     <a href=\"glossary.html\">术语表</a>。</p>";
 
-/// The folders of the example nodes, and the ending of the programs in each.
-const NODES: [(&str, &str); 3] = [("python", "py"), ("javascript", "mjs"), ("rust", "rs")];
+/// The folders of the example nodes, and the endings of the programs in each.
+const NODES: [(&str, &str); 5] = [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
 /// Copies the example nodes into the site at `out`, beside the manual's languages.
 ///

@@ -68,7 +68,7 @@ fn answers_show_their_working_and_sheets_do_not() {
     options.students = "<b>Student 1</b>\n".to_owned();
     let homework = Homework::new(&options).unwrap();
     let (sheet, answers) = (homework.sheets()[0].to_string(), homework.answers()[0].to_string());
-    assert!(sheet.contains("&lt;b&gt;Student 1") && !sheet.contains('÷') && !sheet.contains("gantt"), "{sheet}");
+    assert!(sheet.contains("&lt;b&gt;Student 1") && !sheet.contains('≈') && !sheet.contains("gantt"), "{sheet}");
     // The sheet is A 0 2, B 2 4, C 5 8, D 7 6, E 8 3.
     for working in [
         "At 14, response ratios: D (7 + 6) ÷ 6 ≈ 2.17, E (6 + 3) ÷ 3 = 3 → E",

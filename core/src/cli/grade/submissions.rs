@@ -47,8 +47,7 @@ fn handed_in(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, 
     }
     let files = input::download(argument);
     let is_plain = files[0].path == argument;
-    let table = Some(&files[0]).filter(|file| is_plain && !is_one && file.has_ending(&TABLES));
-    if let Some(rows) = table.and_then(|file| class::attempts(&file.text().ok()?)) {
+    if let Some(rows) = Some(&files[0]).filter(|_| is_plain && !is_one).and_then(table) {
         let of_row = |class::Attempt { line, student, answers, .. }| {
             let name = Some(student.label()).filter(|it| !it.is_empty()).map_or(format!("line {line}"), str::to_owned);
             (name, student, answers.into_iter().filter(|answer| grader.is_answer(answer)).map(of_text).collect())
@@ -73,6 +72,13 @@ fn handed_in(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, 
         )
     };
     handins.into_iter().map(of_handin).collect()
+}
+
+/// The rows of a file that is a table. Excel saves one with tabs as `.txt`, which a script has only to indent.
+fn table(file: &File) -> Option<Vec<class::Attempt>> {
+    let text = file.text().ok()?;
+    let has_tabs = !file.has_ending(&["rhai"]) && text.lines().take(5).any(|line| line.trim().contains('\t'));
+    class::attempts(Some(&text).filter(|_| has_tabs || file.has_ending(&TABLES))?)
 }
 
 /// The text of a file, without its markup if it is a page.

@@ -53,7 +53,8 @@ impl Chart {
 
     pub fn draw(&self, pen: &mut SvgBuilder, lang: Lang, area: Area) -> Scale {
         let series = self.series(lang);
-        let top = self.top.unwrap_or_else(|| ticks::top(max(&series)));
+        // An empty chart has an axis of whole numbers.
+        let top = self.top.unwrap_or_else(|| Some(max(&series)).filter(|max| *max > 0.0).map_or(2.0, ticks::top));
         LineChart::new(lang.translate(self.title), &series, (Time::ZERO, self.reach), top, self.format).draw(pen, area)
     }
 

@@ -70,7 +70,7 @@ impl<X: Coordinate> Scale<X> {
         for (at, text) in ticks {
             let (x, half) = (self.x(*at), width(small(), text) / 2.0);
             pen.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
-            let x = x.min(area.right() + 8.0 - half).max(area.x + half);
+            let x = x.min(area.right() - half).max(area.x + half);
             if x - half >= free_from {
                 pen.text(x, area.bottom() + 17.0, small().middle(), text);
                 free_from = x + half + 6.0;

@@ -61,7 +61,7 @@ fn element() -> [BTreeSet<String>; 3] {
 #[test]
 fn every_attribute_method_and_event_of_the_element_is_in_the_tables_and_nothing_else() {
     let [attributes, methods, events] = element();
-    assert!(attributes.len() == 10 && methods.len() == 7 && events.len() == 4, "{attributes:?} {methods:?} {events:?}");
+    assert!(attributes.len() == 11 && methods.len() == 7 && events.len() == 4, "{attributes:?} {methods:?} {events:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let tables: BTreeSet<_> =
@@ -77,7 +77,7 @@ fn every_parameter_of_the_frame_is_named() {
     let (read, _) = embed.split_once("pub fn open").expect("it is read before it is opened");
     let asked: BTreeSet<_> =
         ["value(\"", "is(\"", "one_of(\""].into_iter().flat_map(|call| quoted(read, call)).collect();
-    assert_eq!(asked.len(), 8, "{asked:?}");
+    assert_eq!(asked.len(), 9, "{asked:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let (_, frame) = text.split_once("`embed/`").expect("the frame's page");

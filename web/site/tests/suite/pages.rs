@@ -105,7 +105,7 @@ fn every_link_inside_the_site_leads_somewhere() {
                 // The links of the playground and of the laboratory have to be good ones.
                 let opens = match path.ends_with("lab/") {
                     true => LabInput::open(fragment).is_ok(),
-                    false => is_named(fragment) || link::decode(fragment).is_ok(),
+                    false => is_named(fragment) || link::RunLink::decode(fragment).is_ok(),
                 };
                 assert!(fragment.is_empty() || opens, "{}: {target}", file.display());
                 continue;

@@ -96,7 +96,7 @@ fn a_counter_ends_at_a_sum_of_its_adds() {
                 "",
             ),
             ("0 add 3 => ok; 0 add -5 => info; final; 1 read null => ok 0", "wrong-sum"),
-            ("0 add 3 => ok; 0 read null => ok 3; final; 0 read null => info", "[no-final-read]"),
+            ("0 add 3 => ok; 0 read null => ok 3; final; 0 read null => info", "[no-final-read] no-sum?"),
             ("0 add 3 => ok; 0 read null => ok 4; 0 add 1 => ok; final; 0 read null => ok 4", "[impossible-read]"),
             (
                 "0 add 9223372036854775807 => ok; 0 add 9223372036854775807 => ok; final; 0 read null => ok -2",

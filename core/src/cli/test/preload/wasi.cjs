@@ -28,8 +28,6 @@ const chunk = Buffer.alloc(65_536);
 let nowUs = Number(process.env.SWITCHYARD_NOW ?? 0);
 /** What the host has written, and the messages in it that the module has yet to read. */
 let [unread, input] = [Buffer.alloc(0), Buffer.alloc(0)];
-/** @type {WebAssembly.Memory} */
-let memory;
 
 const view = () => new DataView(memory.buffer);
 const monotonicUs = () => (seed ? nowUs : Math.floor(performance.now() * 1000));
@@ -133,7 +131,7 @@ const served = {
 };
 
 const instance = new WebAssembly.Instance(new WebAssembly.Module(code), { wasi_snapshot_preview1: { ...own, ...served } });
-memory = /** @type {WebAssembly.Memory} */ (instance.exports.memory);
+const memory = /** @type {WebAssembly.Memory} */ (instance.exports.memory);
 if (seed) {
   tell({ clock: "virtual" });
   receive();

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Crates of the core that the playground does not use, or that have no messages.
-const APART: [&str; 4] = ["diagram", "explore", "history", "text"];
+const APART: [&str; 5] = ["diagram", "explore", "history", "office", "text"];
 /// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone, or that
 /// have their own Chinese.
 const ELSEWHERE: [&str; 24] = [
@@ -37,7 +37,12 @@ const ELSEWHERE: [&str; 24] = [
     "world/expect",
 ];
 /// What stands around names and messages and says nothing itself, the syntax of Kubernetes and Rhai, and parts of summaries.
-const AROUND: [&str; 14] = [
+const AROUND: [&str; 19] = [
+    "fn {head} {{ {body} }}",
+    "key(task, now)",
+    "pick(task, nodes)",
+    "score(task, node)",
+    "if metrics.now < 60 { 1000 } else { 1 }",
     "&str | ImmutableString | String",
     "else if",
     "fn {name}({})",
