@@ -130,7 +130,7 @@ fn location() -> Option<Location> {
 pub async fn prepare() {
     switchyard_interpreter::ready_for(|| match is_embedded() {
         true => drop(wanted().map(|wanted| wanted.has_script())),
-        false => [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::skim(text)),
+        false => [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::probe_for_script(text)),
     })
     .await;
 }

@@ -69,7 +69,7 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
                 .filter_map(|(_, key)| key.as_ref()?.wall)
                 .min_by_key(|&wall| history.operations[wall].answered);
             let holds = if wall.is_some() { Holds::No } else { Holds::Unknown };
-            let misfit = wall.map(|wall| mismatch::explain_wall(history, wall));
+            let misfit = wall.map(|wall| mismatch::explain_unreached(history, wall));
             return Ok(Verdict { holds, misfit, ..Verdict::unknown(Caveat::OutOfWork) });
         }
         share = share.saturating_mul(2);

@@ -36,18 +36,18 @@ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
     fronts[0].push(Partial::default());
     for subset in 0..fronts.len() - 1 {
         for partial in std::mem::take(&mut fronts[subset]) {
-            for (place, job) in jobs.iter().enumerate().filter(|(place, _)| subset & 1 << place == 0) {
+            for (index, job) in jobs.iter().enumerate().filter(|(index, _)| subset & 1 << index == 0) {
                 let start = partial.end.max(job.release);
-                let (waited, order) = (partial.waited + start.since(job.release), partial.order << 4 | place as u64);
-                admit(&mut fronts[subset | 1 << place], Partial { end: start + job.length, waited, order });
+                let (waited, order) = (partial.waited + start.since(job.release), partial.order << 4 | index as u64);
+                admit(&mut fronts[subset | 1 << index], Partial { end: start + job.length, waited, order });
             }
         }
     }
     let best = fronts.last()?.iter().min_by_key(|partial| partial.waited)?;
     let (mut starts, mut end) = (vec![Time::ZERO; jobs.len()], Time::ZERO);
-    for place in (0..jobs.len()).rev().map(|later| (best.order >> (4 * later) & 15) as usize) {
-        starts[place] = end.max(jobs[place].release);
-        end = starts[place] + jobs[place].length;
+    for index in (0..jobs.len()).rev().map(|later| (best.order >> (4 * later) & 15) as usize) {
+        starts[index] = end.max(jobs[index].release);
+        end = starts[index] + jobs[index].length;
     }
     Some(starts)
 }
@@ -70,9 +70,9 @@ mod tests {
 
     /// The least sum of waits over all orders.
     fn by_trying_all(jobs: &[Job], free: Time) -> u64 {
-        let first = |place: usize| {
-            let (mut rest, start) = (jobs.to_vec(), free.max(jobs[place].release));
-            let job = rest.remove(place);
+        let first = |index: usize| {
+            let (mut rest, start) = (jobs.to_vec(), free.max(jobs[index].release));
+            let job = rest.remove(index);
             start.since(job.release).0 + by_trying_all(&rest, start + job.length)
         };
         (0..jobs.len()).map(first).min().unwrap_or(0)
@@ -88,7 +88,7 @@ mod tests {
     #[test]
     fn no_order_waits_less() {
         for seed in 0..200_u64 {
-            let draw = |place: u64| ((seed * 14 + place + 1).pow(2).wrapping_mul(0x9e37_79b9_7f4a_7c15)) >> 40;
+            let draw = |index: u64| ((seed * 14 + index + 1).pow(2).wrapping_mul(0x9e37_79b9_7f4a_7c15)) >> 40;
             let jobs = jobs(&(0..6).map(|job| (draw(job) % 20, 1 + draw(job + 7) % 9)).collect::<Vec<_>>());
             let starts = least_wait(&jobs).unwrap();
             let waited: u64 = starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release).0).sum();

@@ -110,7 +110,9 @@ fn each_student_is_one_row_whatever_the_layout() {
         ("quiz.csv", b"Name,Script\na,\"fn key(task, now) { task.remaining }\nfn preemptive() { true }\"\nb,\na,fn {"),
     ];
     let folder = folder("layouts", &files);
-    for arguments in ["canvas", "flat", "nested", "nested/a nested/b", "flat/a.rhai flat/b.rhai", "quiz.csv", "quiz.txt"] {
+    for arguments in
+        ["canvas", "flat", "nested", "nested/a nested/b", "flat/a.rhai flat/b.rhai", "quiz.csv", "quiz.txt"]
+    {
         assert_eq!(
             grades(&folder, &format!("write-shortest {arguments}"), &["student", "score"]).0,
             ["a|2", "b|0"],

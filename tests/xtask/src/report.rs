@@ -8,7 +8,7 @@ use std::{
 };
 
 use crate::{
-    step::{self, human, title},
+    step::{self, format_duration, title},
     stopwatch::Stopwatch,
     summary::Summary,
 };
@@ -87,16 +87,22 @@ impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{:>12}  {:>12}  step", "began after", "took")?;
         for step in step::taken() {
-            writeln!(f, "{:>12}  {:>12}  {}", human(step.start - self.start), human(step.took), step.title)?;
+            writeln!(
+                f,
+                "{:>12}  {:>12}  {}",
+                format_duration(step.start - self.start),
+                format_duration(step.took),
+                step.title
+            )?;
         }
-        writeln!(f, "{:>12}  {:>12}  all, some of them side by side", "", human(self.start.elapsed()))?;
+        writeln!(f, "{:>12}  {:>12}  all, some of them side by side", "", format_duration(self.start.elapsed()))?;
         let mut times: Vec<_> = self.times.iter().collect();
         times.sort_by_key(|(time, _)| Reverse(*time));
         if !times.is_empty() {
             writeln!(f, "\n{:>12}  slowest tests", "took")?;
         }
         for (time, name) in times.into_iter().take(SLOWEST) {
-            writeln!(f, "{:>12}  {name}", human(*time))?;
+            writeln!(f, "{:>12}  {name}", format_duration(*time))?;
         }
         writeln!(f)?;
         if self.deferred > 0 {

@@ -14,7 +14,7 @@ use anyhow::{Context, Result, ensure};
 
 /// A step that has ended.
 #[derive(Clone)]
-pub struct Taken {
+pub struct StepTiming {
     /// See [`title`].
     pub title: String,
     /// When it began.
@@ -24,10 +24,10 @@ pub struct Taken {
 }
 
 /// Steps are taken on several threads, and deep within a build.
-static TAKEN: Mutex<Vec<Taken>> = Mutex::new(Vec::new());
+static TAKEN: Mutex<Vec<StepTiming>> = Mutex::new(Vec::new());
 
 /// The steps of this process that have ended, in the order in which they began.
-pub fn taken() -> Vec<Taken> {
+pub fn taken() -> Vec<StepTiming> {
     let mut taken = TAKEN.lock().expect("no holder panics").clone();
     taken.sort_by_key(|step| step.start);
     taken
@@ -41,8 +41,8 @@ pub fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     let outcome = work();
     let ending = if outcome.is_ok() { "done in" } else { "failed after" };
     let took = start.elapsed();
-    println!("==> {ending} {}: {}", human(took), title(what));
-    TAKEN.lock().expect("no holder panics").push(Taken { title: title(what).to_owned(), start, took });
+    println!("==> {ending} {}: {}", format_duration(took), title(what));
+    TAKEN.lock().expect("no holder panics").push(StepTiming { title: title(what).to_owned(), start, took });
     outcome
 }
 
@@ -114,7 +114,7 @@ fn shown(command: &Command) -> String {
 }
 
 /// A time as a person says it.
-pub fn human(time: Duration) -> String {
+pub fn format_duration(time: Duration) -> String {
     match time.as_secs() {
         0..10 => format!("{:.1} s", time.as_secs_f64()),
         seconds @ 10..60 => format!("{seconds} s"),
@@ -130,7 +130,7 @@ mod tests {
     fn times_read_as_a_person_says_them() {
         let cases = [(1_240, "1.2 s"), (31_900, "31 s"), (247_000, "4 min 07 s")];
         for (milliseconds, expected) in cases {
-            assert_eq!(human(Duration::from_millis(milliseconds)), expected);
+            assert_eq!(format_duration(Duration::from_millis(milliseconds)), expected);
         }
     }
 

@@ -28,9 +28,9 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     }
     fs::create_dir_all(folder.join("examples"))?;
     let mut bound = bind(root, profile, Program::Module)?;
-    bound.script = findable(&bound.script)? + INTERPRETER;
+    bound.script = patch_wasm_url(&bound.script)? + INTERPRETER;
     bound.write(&folder, name)?;
-    fs::write(folder.join(format!("{name}.d.ts")), tidied(&bound.declarations)? + INTERPRETER_TYPE)?;
+    fs::write(folder.join(format!("{name}.d.ts")), public_declarations(&bound.declarations)? + INTERPRETER_TYPE)?;
     let source = root.join("web/module");
     for file in ["package.json", "node.js", "README.md"] {
         fs::copy(source.join(file), folder.join(file)).with_context(|| format!("cannot copy {file}"))?;
@@ -53,9 +53,9 @@ export const interpreter: { source: () => string | Uint8Array };
 ";
 
 /// Where the script looks for the program.
-const BESIDE: &str = "module_or_path = new URL('switchyard_bg.wasm', import.meta.url);";
+const WASM_URL: &str = "module_or_path = new URL('switchyard_bg.wasm', import.meta.url);";
 /// The same where the script was moved without it.
-const UNMOVED: &str = r#"
+const URL_HELPER: &str = r#"
 // A bundler's dev server runs this script from a cache, such as node_modules/.vite/deps/, and leaves the program in the package.
 function unmoved(beside) {
     return new URL(beside.href.replace(/\/node_modules\/\.[^?#]*\//, "/node_modules/switchyard/"));
@@ -63,15 +63,15 @@ function unmoved(beside) {
 "#;
 
 /// The script, which finds its program behind a bundler's dev server, too.
-fn findable(script: &str) -> Result<String> {
-    ensure!(script.matches(BESIDE).count() == 1, "wasm-bindgen wrote another script than before");
-    let found = BESIDE.replace("= new URL(", "= unmoved(new URL(").replace(");", "));");
-    Ok(script.replace(BESIDE, &found) + UNMOVED)
+fn patch_wasm_url(script: &str) -> Result<String> {
+    ensure!(script.matches(WASM_URL).count() == 1, "wasm-bindgen wrote another script than before");
+    let found = WASM_URL.replace("= new URL(", "= unmoved(new URL(").replace(");", "));");
+    Ok(script.replace(WASM_URL, &found) + URL_HELPER)
 }
 
 /// The declarations without the program's own exports, which are internal and say `any`, and without what only the
 /// newest libraries of TypeScript know: others would fail on it.
-fn tidied(declarations: &str) -> Result<String> {
+fn public_declarations(declarations: &str) -> Result<String> {
     const OPENING: &str = "export interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n";
     let (before, rest) =
         declarations.split_once(OPENING).context("wasm-bindgen wrote other declarations than before")?;
@@ -87,11 +87,11 @@ mod tests {
 
     #[test]
     fn the_script_looks_for_its_program_in_the_package() -> Result<()> {
-        let script = findable(&format!("a\n{BESIDE}\nb\n"))?;
+        let script = patch_wasm_url(&format!("a\n{WASM_URL}\nb\n"))?;
         assert!(
             script.starts_with("a\nmodule_or_path = unmoved(new URL('switchyard_bg.wasm', import.meta.url));\nb\n")
         );
-        assert!(script.contains("function unmoved(") && findable("nothing").is_err());
+        assert!(script.contains("function unmoved(") && patch_wasm_url("nothing").is_err());
         Ok(())
     }
 
@@ -99,8 +99,8 @@ mod tests {
     fn the_programs_own_exports_are_not_declared() -> Result<()> {
         let written = "    [Symbol.dispose](): void;\na\nexport interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n    readonly run: (a: any) => any;\n}\nb\n";
         let expected = "a\nexport interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n}\nb\n";
-        assert_eq!(tidied(written)?, expected);
-        assert!(tidied("nothing").is_err());
+        assert_eq!(public_declarations(written)?, expected);
+        assert!(public_declarations("nothing").is_err());
         Ok(())
     }
 }

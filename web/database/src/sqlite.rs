@@ -49,12 +49,12 @@ impl Tree {
 
     /// How many bytes of a record stand in its cell. The others are in a chain of overflow pages.
     fn local(self, length: usize, usable: usize) -> usize {
-        let most = if self == Self::Table { usable - 35 } else { (usable - 12) * 64 / 255 - 23 };
-        if length <= most {
+        let max = if self == Self::Table { usable - 35 } else { (usable - 12) * 64 / 255 - 23 };
+        if length <= max {
             return length;
         }
-        let least = (usable - 12) * 32 / 255 - 23;
-        Some(least + (length - least) % (usable - 4)).filter(|local| *local <= most).unwrap_or(least)
+        let min = (usable - 12) * 32 / 255 - 23;
+        Some(min + (length - min) % (usable - 4)).filter(|local| *local <= max).unwrap_or(min)
     }
 }
 

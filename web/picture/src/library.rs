@@ -127,7 +127,7 @@ pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
 }
 
 /// Reads a link, an exercise or a scenario and drops the result, to learn whether that takes the interpreter of scripts.
-pub fn skim(text: &str) {
+pub fn probe_for_script(text: &str) {
     match link::is_link(text.trim()) {
         true => drop(link::RunLink::decode(text)),
         false if text.contains(script::KEY) => drop((Assignment::parse(text), RunConfig::parse(text))),
@@ -136,7 +136,7 @@ pub fn skim(text: &str) {
 }
 
 /// An error with its place, in words.
-pub fn describe_refusal(lang: Lang, refusal: &OpenError) -> String {
+pub fn describe_error(lang: Lang, refusal: &OpenError) -> String {
     let place = match refusal.place {
         Some((line, column)) => lang.fill(Text::AtPlace, &[&line.to_string(), &column.to_string()]),
         None => String::new(),

@@ -266,7 +266,7 @@ impl App {
         spawn_local(async move {
             emit.emit(Command::Saved(match store::link(&entry.id).await {
                 Ok(text) => {
-                    switchyard_interpreter::ready_for(|| library::skim(&text)).await;
+                    switchyard_interpreter::ready_for(|| library::probe_for_script(&text)).await;
                     SaveCommand::Open(entry, text)
                 }
                 Err(trouble) => SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), trouble.told(lang)),

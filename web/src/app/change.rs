@@ -17,7 +17,7 @@ use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::scenario::{Input, RunConfig};
 use switchyard::{cost, link};
-use switchyard_picture::library::{self, OpenError, describe_refusal};
+use switchyard_picture::library::{self, OpenError, describe_error};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::LONGEST;
@@ -308,7 +308,7 @@ impl App {
                 let title =
                     lang.fill(Text::FileFailed, &[if name.is_empty() { lang.translate(Text::Scenario) } else { name }]);
                 let field = if refusal.is_field { refusal.path.clone() } else { String::new() };
-                self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_refusal(lang, &refusal)) });
+                self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_error(lang, &refusal)) });
                 false
             }
         }

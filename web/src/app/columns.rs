@@ -7,7 +7,7 @@ use crate::state::{Banner, Dialog};
 use std::rc::Rc;
 use switchyard::import::table::Chooser;
 use switchyard::jobs;
-use switchyard_picture::library::{OpenError, describe_refusal};
+use switchyard_picture::library::{OpenError, describe_error};
 use switchyard_picture::text::Text;
 use yew::Context;
 
@@ -65,7 +65,7 @@ impl App {
             Origin::Paste(row, text) => match jobs::table::mapped(text, map) {
                 Ok(rows) => self.edit_jobs(JobsRequest::Paste(*row, rows)),
                 Err(error) => {
-                    let detail = describe_refusal(lang, &OpenError::from(error.error));
+                    let detail = describe_error(lang, &OpenError::from(error.error));
                     self.ui_mut().banner = Some(Banner::error(lang.translate(Text::ColumnsFailed).to_owned(), detail));
                 }
             },

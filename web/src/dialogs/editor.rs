@@ -6,7 +6,7 @@ use crate::widgets::field::field_link;
 use crate::widgets::notes;
 use switchyard::scenario::RunConfig;
 use switchyard_picture::caret::field_at;
-use switchyard_picture::library::{self, describe_refusal};
+use switchyard_picture::library::{self, describe_error};
 use switchyard_picture::text::Text;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
@@ -58,7 +58,7 @@ impl Component for Editor {
         let wrong_field = wrong_field.map(|error| field_link(scene, &error.path, "error-field"));
         let said = error
             .as_ref()
-            .map_or_else(|| scene.translate(Text::Valid).to_owned(), |error| describe_refusal(scene.ui.lang, error));
+            .map_or_else(|| scene.translate(Text::Valid).to_owned(), |error| describe_error(scene.ui.lang, error));
         let apply = match error {
             None => scene.on(Command::OpenText(self.text.clone())),
             Some(_) => Callback::noop(),

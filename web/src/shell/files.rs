@@ -130,7 +130,7 @@ pub fn read(file: File, emit: Callback<Command>) {
 /// Fetches the interpreter if a file has a script, so that opening it blocks nothing. A long file is not read twice for that.
 async fn prepare(bytes: &[u8]) {
     if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD as usize) {
-        switchyard_interpreter::ready_for(|| library::skim(text)).await;
+        switchyard_interpreter::ready_for(|| library::probe_for_script(text)).await;
     }
 }
 

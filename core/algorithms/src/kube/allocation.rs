@@ -5,7 +5,7 @@
 //! does not have and over those beyond CPU, memory and ephemeral storage that the pod does not ask for. Fit counts
 //! defaults for containers that say nothing of CPU or memory, balanced allocation does not.
 
-use super::cluster::{Cluster, NodeCapacity, NodeId, Share, Template};
+use super::cluster::{Cluster, NodeCapacity, NodeId, ResourceUsage, Template};
 use super::demand::{CPU, EPHEMERAL_STORAGE, MEMORY, ResourceId};
 use super::{Invalid, SCORE_MAX};
 
@@ -103,7 +103,7 @@ impl Parts {
 
     /// Calls `each` with each resource and its share of the node.
     #[inline]
-    fn each(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, mut each: impl FnMut(&Part, &Share)) {
+    fn each(&self, cluster: &Cluster, node: NodeId, room: &NodeCapacity, mut each: impl FnMut(&Part, &ResourceUsage)) {
         match &self.main {
             Some([cpu, memory]) => {
                 each(cpu, &room.cpu);
@@ -250,7 +250,7 @@ impl Balanced {
 
 /// How much of a resource would be taken, 1 at most; `None` when the node does not have it.
 #[inline]
-fn fraction(part: &Part, share: &Share) -> Option<f64> {
+fn fraction(part: &Part, share: &ResourceUsage) -> Option<f64> {
     let taken = (share.requested + part.asked) as f64;
     (share.allocatable != 0).then(|| (taken / share.allocatable as f64).min(1.0))
 }
@@ -281,11 +281,12 @@ impl FastScores {
         if room.cpu.allocatable == 0 || room.memory.allocatable == 0 {
             return None;
         }
-        let least = |share: &Share, asked| {
+        let least = |share: &ResourceUsage, asked| {
             let taken = share.nonzero + asked;
             if taken > share.allocatable { 0 } else { percent(share.allocatable - taken, share.allocatable) }
         };
-        let fraction = |share: &Share, asked| ((share.requested + asked) as f64 / share.allocatable as f64).min(1.0);
+        let fraction =
+            |share: &ResourceUsage, asked| ((share.requested + asked) as f64 / share.allocatable as f64).min(1.0);
         let deviation = ((fraction(&room.cpu, self.real[0]) - fraction(&room.memory, self.real[1])) / 2.0).abs();
         let fit = (least(&room.cpu, self.nonzero[0]) + least(&room.memory, self.nonzero[1])) / 2;
         Some(self.weights[0] * fit + self.weights[1] * score_of(deviation))

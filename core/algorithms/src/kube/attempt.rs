@@ -1,7 +1,7 @@
 //! A scheduling attempt for one pod: the feasible nodes, and each plugin's scores for them.
 
 use super::allocation::{Allocated, Balanced};
-use super::cluster::{Bound, Cluster, Mark, NodeCapacity, NodeId, Template, TemplateId};
+use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, NodeStatus, Template, TemplateId};
 use super::funnel::{PluginScore, Reason, Rejection};
 use super::image::Locality;
 use super::interpod::{self, PodFilter};
@@ -31,7 +31,7 @@ impl<'a> Attempt<'a> {
     }
 
     #[inline]
-    fn admits_row(&self, node: NodeId, mark: Mark, room: &NodeCapacity) -> bool {
+    fn admits_row(&self, node: NodeId, mark: NodeStatus, room: &NodeCapacity) -> bool {
         let share = |resource| self.cluster.share(resource, node);
         is_open_row(self.cluster, self.template, node, mark)
             && fit::fits(&self.template.demand, room, share)
@@ -53,7 +53,7 @@ impl<'a> Attempt<'a> {
     /// Looks at nodes from `start` on until enough may take the pod, and calls `each` with those; how many were looked at.
     #[inline]
     pub(super) fn left(&self, profile: &Profile, start: usize, mut each: impl FnMut(NodeId, &NodeCapacity)) -> usize {
-        let (all, there) = (self.cluster.len(), self.cluster.there());
+        let (all, there) = (self.cluster.len(), self.cluster.node_count());
         let enough = Some(profile.sampling.enough(there)).filter(|enough| *enough < there).unwrap_or(usize::MAX);
         let (mut left, mut looked_at) = (0, 0);
         for range in [start..all, 0..start] {
@@ -73,7 +73,7 @@ impl<'a> Attempt<'a> {
 
     /// Everything that keeps the pod away from a node that is there, in the order of the filters.
     pub(super) fn rejections(&self, node: NodeId) -> Vec<Rejection> {
-        let (pod, known) = (&*self.template.pod, self.cluster.known(node));
+        let (pod, known) = (&*self.template.pod, self.cluster.existing_node(node));
         let mut rejections = Vec::new();
         let mut reject = |filter, reason: Option<Reason>| {
             rejections.extend(reason.map(|reason| Rejection::new(filter, reason)));
@@ -110,12 +110,14 @@ pub(super) fn is_open(cluster: &Cluster, template: &Template, node: NodeId) -> b
 }
 
 #[inline]
-fn is_open_row(cluster: &Cluster, template: &Template, node: NodeId, mark: Mark) -> bool {
+fn is_open_row(cluster: &Cluster, template: &Template, node: NodeId, mark: NodeStatus) -> bool {
     match mark {
-        Mark::Gone => false,
-        Mark::Plain if !template.selective => true,
-        Mark::Unschedulable if template.avoids_unschedulable => false,
-        Mark::Plain | Mark::Tainted | Mark::Unschedulable => cluster.known(node).suits(&template.pod),
+        NodeStatus::Gone => false,
+        NodeStatus::Plain if !template.selective => true,
+        NodeStatus::Unschedulable if template.avoids_unschedulable => false,
+        NodeStatus::Plain | NodeStatus::Tainted | NodeStatus::Unschedulable => {
+            cluster.existing_node(node).suits(&template.pod)
+        }
     }
 }
 
@@ -158,7 +160,7 @@ impl Scorer<'_> {
 
     /// False when those plugins give the same to all, whichever nodes are left.
     pub(super) fn relates(&self) -> bool {
-        self.cluster.any_less_welcome()
+        self.cluster.has_soft_taints()
             || self.prefers_nodes()
             || !self.template.pod.spread.is_empty()
             || interpod::concerns(self.cluster, self.template, self.profile)
@@ -196,9 +198,9 @@ impl Scorer<'_> {
         let pod = &*template.pod;
         let any = |is_any| if is_any { Raw::Each } else { Raw::Skipped };
         match plugin {
-            Plugin::TaintToleration if !cluster.any_less_welcome() => return Raw::Same(0),
+            Plugin::TaintToleration if !cluster.has_soft_taints() => return Raw::Same(0),
             Plugin::TaintToleration => {
-                column.extend(nodes.iter().map(|node| taint::raw_score(pod, cluster.known(*node))));
+                column.extend(nodes.iter().map(|node| taint::raw_score(pod, cluster.existing_node(*node))));
             }
             Plugin::NodeAffinity if !self.prefers_nodes() => return Raw::Skipped,
             Plugin::NodeAffinity => column.extend(nodes.iter().map(|node| self.affinity(*node))),
@@ -229,7 +231,7 @@ impl Scorer<'_> {
     }
 
     pub(super) fn affinity(&self, node: NodeId) -> i64 {
-        affinity::raw_score(&self.template.pod, &self.profile.added_affinity, self.cluster.known(node))
+        affinity::raw_score(&self.template.pod, &self.profile.added_affinity, self.cluster.existing_node(node))
     }
 }
 

@@ -7,7 +7,7 @@
 mod rows;
 mod label_index;
 
-pub(super) use rows::{Mark, NodeCapacity, Share};
+pub(super) use rows::{NodeCapacity, NodeStatus, ResourceUsage};
 
 use super::demand::{CPU, Demand, MEMORY, RESOURCES, ResourceId};
 use super::label::Labels;
@@ -73,10 +73,10 @@ pub struct Cluster {
     /// By their ids.
     resources: Vec<String>,
     nodes: Vec<Option<Arc<Node>>>,
-    marks: Vec<Mark>,
+    marks: Vec<NodeStatus>,
     capacities: Vec<NodeCapacity>,
     /// For each resource beyond CPU and memory, its share of each node.
-    others: Vec<Vec<Share>>,
+    others: Vec<Vec<ResourceUsage>>,
     on: Vec<Vec<PodId>>,
     by_name: BTreeMap<String, NodeId>,
     templates: Vec<Arc<Template>>,
@@ -92,7 +92,7 @@ pub struct Cluster {
     /// The nodes that have each image, ascending, with its size there.
     images: BTreeMap<String, Vec<(NodeId, i64)>>,
     /// How many nodes have taints that make them less welcome.
-    less_welcome: u32,
+    soft_tainted: u32,
 }
 
 impl Default for Cluster {
@@ -114,7 +114,7 @@ impl Default for Cluster {
             free: Vec::new(),
             namespaces: BTreeMap::new(),
             images: BTreeMap::new(),
-            less_welcome: 0,
+            soft_tainted: 0,
         }
     }
 }
@@ -180,8 +180,8 @@ impl Cluster {
         }
         let id = NodeId(self.nodes.len() as u32);
         self.nodes.push(None);
-        self.marks.push(Mark::Gone);
-        let none = Share::default();
+        self.marks.push(NodeStatus::Gone);
+        let none = ResourceUsage::default();
         self.capacities.push(NodeCapacity { cpu: none, memory: none, pods: 0, pods_max: 0 });
         self.others.iter_mut().for_each(|column| column.push(none));
         self.on.push(Vec::new());
@@ -214,7 +214,7 @@ impl Cluster {
         }
         if let Some(old) = self.nodes[place].take() {
             self.by_name.remove(&old.name);
-            self.less_welcome -= u32::from(is_less_welcome(&old));
+            self.soft_tainted -= u32::from(is_less_welcome(&old));
             for image in old.images.keys() {
                 let holders = self.images.get_mut(image).expect("the node has it");
                 holders.remove(holders.partition_point(|(other, _)| *other < id));
@@ -232,12 +232,12 @@ impl Cluster {
             self.share_mut(id, place).allocatable = allocatable;
         }
         self.capacities[place].pods_max = node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
-        self.marks[place] = Mark::Gone;
+        self.marks[place] = NodeStatus::Gone;
         if let Some(mut node) = node {
             node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
-            self.marks[place] = Mark::of(&node);
+            self.marks[place] = NodeStatus::of(&node);
             self.by_name.insert(node.name.clone(), id);
-            self.less_welcome += u32::from(is_less_welcome(&node));
+            self.soft_tainted += u32::from(is_less_welcome(&node));
             for (image, size) in &node.images {
                 let holders = self.images.entry(image.clone()).or_default();
                 holders.insert(holders.partition_point(|(other, _)| *other < id), (id, *size));
@@ -350,7 +350,7 @@ impl Cluster {
     fn resource(&mut self, name: &str) -> ResourceId {
         self.resources.iter().position(|known| known == name).unwrap_or_else(|| {
             self.resources.push(name.to_owned());
-            self.others.push(vec![Share::default(); self.nodes.len()]);
+            self.others.push(vec![ResourceUsage::default(); self.nodes.len()]);
             self.resources.len() - 1
         })
     }

@@ -3,14 +3,14 @@
 //! A resource that a pod asks nothing of cannot keep it away, even where the node is overfull of it. What is not even
 //! there in all cannot be had by putting others out.
 
-use super::cluster::{Cluster, NodeCapacity, NodeId, Share};
+use super::cluster::{Cluster, NodeCapacity, NodeId, ResourceUsage};
 use super::demand::{CPU, Demand, MEMORY, ResourceId};
 use super::funnel::Reason;
 
 /// True when the pod has room, `room` and `share` being what the node has now.
 #[inline]
-pub(super) fn fits<'a>(demand: &Demand, room: &NodeCapacity, share: impl Fn(ResourceId) -> &'a Share) -> bool {
-    let lacks = |asked: i64, share: &Share| asked > 0 && asked > share.free();
+pub(super) fn fits<'a>(demand: &Demand, room: &NodeCapacity, share: impl Fn(ResourceId) -> &'a ResourceUsage) -> bool {
+    let lacks = |asked: i64, share: &ResourceUsage| asked > 0 && asked > share.free();
     room.pods < room.pods_max
         && !lacks(demand.real[CPU], &room.cpu)
         && !lacks(demand.real[MEMORY], &room.memory)

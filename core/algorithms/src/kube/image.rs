@@ -23,15 +23,15 @@ pub(super) struct Locality<'a> {
     holders: Vec<&'a [(NodeId, i64)]>,
     nodes: usize,
     /// The bytes that are worth 100.
-    most: i64,
+    max: i64,
 }
 
 impl<'a> Locality<'a> {
     /// `None` when the pod's images are too rare or too small to count on any node, so that all score 0.
     pub(super) fn new(cluster: &'a Cluster, template: &Template) -> Option<Self> {
         let holders: Vec<_> = template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
-        let most = BYTES_MAX * template.images.len() as i64;
-        let locality = Self { holders, nodes: cluster.there(), most };
+        let max = BYTES_MAX * template.images.len() as i64;
+        let locality = Self { holders, nodes: cluster.node_count(), max };
         // Most images that count at all do so on the first node that has them.
         let may_count = |holders: &&[(NodeId, i64)]| holders.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN);
         locality.holders.iter().any(may_count).then_some(locality)
@@ -41,7 +41,7 @@ impl<'a> Locality<'a> {
     pub(super) fn score(&self, node: NodeId) -> i64 {
         match self.bytes(node) {
             ..=BYTES_MIN => 0,
-            sum => SCORE_MAX * (sum.min(self.most) - BYTES_MIN) / (self.most - BYTES_MIN),
+            sum => SCORE_MAX * (sum.min(self.max) - BYTES_MIN) / (self.max - BYTES_MIN),
         }
     }
 

@@ -191,7 +191,7 @@ impl<'a> PodFilter<'a> {
     fn unmet(&self, node: NodeId) -> Option<Reason> {
         let mut first_unmet = None;
         for term in &self.pod.affinity {
-            let Some(domain) = self.cluster.known(node).labels.get(&term.topology_key) else {
+            let Some(domain) = self.cluster.existing_node(node).labels.get(&term.topology_key) else {
                 return Some(Reason::NoTopology { key: term.topology_key.clone() });
             };
             if self.met.get(&term.topology_key, node).0 <= 0 {

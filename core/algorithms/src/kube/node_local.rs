@@ -2,7 +2,7 @@
 
 use super::allocation::{Allocated, Balanced, FastScores};
 use super::attempt::Attempt;
-use super::cluster::{Cluster, Mark, NodeCapacity, NodeId, Template};
+use super::cluster::{Cluster, NodeCapacity, NodeId, NodeStatus, Template};
 use super::fit;
 use super::image::Locality;
 use super::leaders::Leaders;
@@ -72,7 +72,7 @@ impl<'a> NodeLocalPlugins<'a> {
         // What is not asked for is never lacking.
         let [cpu, memory] = demand.real.map(|asked| if asked == 0 { i64::MIN } else { asked });
         for (node, mark, room) in cluster.rows(0..cluster.len()) {
-            let quick = even.filter(|_| mark == Mark::Plain).and_then(|even| {
+            let quick = even.filter(|_| mark == NodeStatus::Plain).and_then(|even| {
                 if cpu > room.cpu.free() || memory > room.memory.free() || room.pods >= room.pods_max {
                     return Some(NOT);
                 }

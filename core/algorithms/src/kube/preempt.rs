@@ -8,7 +8,7 @@
 //! 6. the first. All nodes are tried; upstream tries a tenth of them, 100 at least, from a random one on.
 
 use super::attempt::Attempt;
-use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, PodId, Share, TemplateId};
+use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, PodId, ResourceUsage, TemplateId};
 use super::demand::{CPU, MEMORY, ResourceId};
 use super::fit;
 use super::funnel::{self, Status};
@@ -153,7 +153,7 @@ struct Trial<'a> {
     node: NodeId,
     room: NodeCapacity,
     /// Of the other resources that the pod asks for.
-    shares: Vec<(ResourceId, Share)>,
+    shares: Vec<(ResourceId, ResourceUsage)>,
 }
 
 impl<'a> Trial<'a> {

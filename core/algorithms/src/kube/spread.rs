@@ -110,7 +110,7 @@ impl SpreadConstraint {
     }
 
     fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
-        let (pod, node) = (&*template.pod, || cluster.known(node));
+        let (pod, node) = (&*template.pod, || cluster.existing_node(node));
         (self.node_affinity_policy == NodePolicy::Ignore || !template.selective || affinity::is_required(pod, node()))
             && (self.node_taints_policy == NodePolicy::Ignore || taint::untolerated(pod, node()).is_none())
     }

@@ -12,8 +12,8 @@ pub(super) struct Tournament {
 /// A score and a place in one number, so that the larger one wins: by score, then by coming first. 0 if empty.
 type Key = u64;
 
-fn key(place: usize, score: Option<i32>) -> Key {
-    score.map_or(0, |score| (score as u64 + 1) << 32 | u64::from(u32::MAX - place as u32))
+fn key(index: usize, score: Option<i32>) -> Key {
+    score.map_or(0, |score| (score as u64 + 1) << 32 | u64::from(u32::MAX - index as u32))
 }
 
 /// A score and who has it.
@@ -26,8 +26,8 @@ impl Tournament {
     pub(super) fn new(scores: impl ExactSizeIterator<Item = Option<i32>>) -> Self {
         let half = scores.len().max(1).next_power_of_two();
         let mut winners = vec![0; 2 * half];
-        for (place, score) in scores.enumerate() {
-            winners[half + place] = key(place, score);
+        for (index, score) in scores.enumerate() {
+            winners[half + index] = key(index, score);
         }
         for at in (1..half).rev() {
             winners[at] = winners[2 * at].max(winners[2 * at + 1]);
@@ -35,9 +35,9 @@ impl Tournament {
         Self { winners, half }
     }
 
-    pub(super) fn set(&mut self, place: usize, score: Option<i32>) {
-        let mut at = self.half + place;
-        let mut new = key(place, score);
+    pub(super) fn set(&mut self, index: usize, score: Option<i32>) {
+        let mut at = self.half + index;
+        let mut new = key(index, score);
         while self.winners[at] != new {
             self.winners[at] = new;
             if at == 1 {
@@ -79,18 +79,18 @@ mod tests {
     #[test]
     fn it_knows_what_a_look_at_every_place_finds() {
         let mut rng = Rng::stream(1, "tournament");
-        for places in [0_usize, 1, 2, 3, 5, 8, 13] {
-            let mut scores: Vec<Option<i32>> = vec![None; places];
+        for slots in [0_usize, 1, 2, 3, 5, 8, 13] {
+            let mut scores: Vec<Option<i32>> = vec![None; slots];
             let mut tournament = Tournament::new(scores.iter().copied());
             for _ in 0..200 {
                 let most = scores.iter().flatten().max().copied();
-                let ties: Vec<usize> = (0..places).filter(|place| most.is_some() && scores[*place] == most).collect();
+                let ties: Vec<usize> = (0..slots).filter(|index| most.is_some() && scores[*index] == most).collect();
                 assert_eq!(tournament.best(), most.map(|score| (score, ties[0])));
                 assert!(tournament.ties().eq(ties));
-                if places > 0 {
-                    let place = rng.below(places as u64) as usize;
-                    scores[place] = (rng.below(3) > 0).then(|| rng.below(4) as i32);
-                    tournament.set(place, scores[place]);
+                if slots > 0 {
+                    let index = rng.below(slots as u64) as usize;
+                    scores[index] = (rng.below(3) > 0).then(|| rng.below(4) as i32);
+                    tournament.set(index, scores[index]);
                 }
             }
             let anew = Tournament::new(scores.iter().copied());

@@ -10,13 +10,13 @@ use std::hash::{Hash, Hasher};
 #[derive(Clone, Debug)]
 pub struct AscendingMap<K, V> {
     /// Invariant: keys ascend, and neither end is a gap.
-    places: SliceQueue<(K, Option<V>)>,
+    slots: SliceQueue<(K, Option<V>)>,
     len: usize,
 }
 
 impl<K, V> Default for AscendingMap<K, V> {
     fn default() -> Self {
-        Self { places: SliceQueue::EMPTY, len: 0 }
+        Self { slots: SliceQueue::EMPTY, len: 0 }
     }
 }
 
@@ -30,35 +30,35 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     pub fn first_key(&self) -> Option<K> {
-        self.places.first().map(|(key, _)| *key)
+        self.slots.first().map(|(key, _)| *key)
     }
 
     pub fn get(&self, key: K) -> Option<&V> {
-        self.places[self.place(key).ok()?].1.as_ref()
+        self.slots[self.index(key).ok()?].1.as_ref()
     }
 
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
-        let place = self.place(key).ok()?;
-        self.places[place].1.as_mut()
+        let index = self.index(key).ok()?;
+        self.slots[index].1.as_mut()
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (K, &V)> {
-        self.places.iter().filter_map(entry)
+        self.slots.iter().filter_map(entry)
     }
 
     /// The entries from `key` on.
     #[inline]
     pub fn iter_from(&self, key: K) -> impl Iterator<Item = (K, &V)> {
-        let (Ok(first) | Err(first)) = self.place(key);
-        self.places[first..].iter().filter_map(entry)
+        let (Ok(first) | Err(first)) = self.index(key);
+        self.slots[first..].iter().filter_map(entry)
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn insert(&mut self, key: K, value: V) {
         self.len += 1;
-        match self.places.last() {
+        match self.slots.last() {
             Some((last, _)) if *last >= key => self.insert_earlier(key, value),
-            _ => self.places.push((key, Some(value))),
+            _ => self.slots.push((key, Some(value))),
         }
     }
 
@@ -72,13 +72,13 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
 
     #[inline(never)]
     fn remove_later(&mut self, key: K) -> Option<V> {
-        let place = self.search(key).ok()?;
-        let value = self.places.get_mut(place)?.1.take()?;
+        let index = self.search(key).ok()?;
+        let value = self.slots.get_mut(index)?.1.take()?;
         self.len -= 1;
-        while self.places.last().is_some_and(|(_, value)| value.is_none()) {
-            self.places.truncate(self.places.len() - 1);
+        while self.slots.last().is_some_and(|(_, value)| value.is_none()) {
+            self.slots.truncate(self.slots.len() - 1);
         }
-        if self.places.len() > 2 * self.len + 16 {
+        if self.slots.len() > 2 * self.len + 16 {
             self.close_gaps();
         }
         Some(value)
@@ -88,7 +88,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     #[inline]
     pub fn pop_first_if(&mut self, is: impl FnOnce(K) -> bool) -> Option<(K, V)> {
         let key = self.first_key().filter(|key| is(*key))?;
-        let value = self.places.advance()?.1.take()?;
+        let value = self.slots.advance()?.1.take()?;
         self.len -= 1;
         self.skip_gaps();
         Some((key, value))
@@ -101,38 +101,38 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
 
     #[inline]
     fn skip_gaps(&mut self) {
-        while self.places.first().is_some_and(|(_, value)| value.is_none()) {
-            self.places.advance();
+        while self.slots.first().is_some_and(|(_, value)| value.is_none()) {
+            self.slots.advance();
         }
     }
 
     /// Where a key stands, or would stand.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn place(&self, key: K) -> Result<usize, usize> {
-        match &self.places[..] {
+    fn index(&self, key: K) -> Result<usize, usize> {
+        match &self.slots[..] {
             [(first, _), ..] if *first == key => Ok(0),
-            [.., (last, _)] if *last == key => Ok(self.places.len() - 1),
+            [.., (last, _)] if *last == key => Ok(self.slots.len() - 1),
             [.., (last, _)] if *last > key => self.search(key),
-            _ => Err(self.places.len()),
+            _ => Err(self.slots.len()),
         }
     }
 
     #[inline(never)]
     fn insert_earlier(&mut self, key: K, value: V) {
         match self.search(key) {
-            Ok(place) => self.len -= usize::from(self.places[place].1.replace(value).is_some()),
-            Err(place) => self.places.insert(place, (key, Some(value))),
+            Ok(index) => self.len -= usize::from(self.slots[index].1.replace(value).is_some()),
+            Err(index) => self.slots.insert(index, (key, Some(value))),
         }
     }
 
     #[inline(never)]
     fn search(&self, key: K) -> Result<usize, usize> {
-        self.places.binary_search_by(|(other, _)| other.cmp(&key))
+        self.slots.binary_search_by(|(other, _)| other.cmp(&key))
     }
 
     #[inline(never)]
     fn close_gaps(&mut self) {
-        self.places.retain(|(_, value)| value.is_some());
+        self.slots.retain(|(_, value)| value.is_some());
     }
 }
 
@@ -196,7 +196,7 @@ mod tests {
             if key > 1 {
                 worn.remove(key - 1);
             }
-            assert!(worn.places.len() <= 20);
+            assert!(worn.slots.len() <= 20);
         }
         fresh.insert(1_000, ());
         fresh.insert(0, ());

@@ -29,7 +29,7 @@ pub(super) fn explain(history: &History, end: &DeadEnd, keeps: OrderConstraints)
 }
 
 /// A misfit that the search has not come to: nothing is known of the orders before it.
-pub(super) fn explain_wall(history: &History, operation: usize) -> Mismatch {
+pub(super) fn explain_unreached(history: &History, operation: usize) -> Mismatch {
     let end = DeadEnd { prefix: Vec::new(), operation, states: Vec::new() };
     Mismatch { states: Vec::new(), ..explain(history, &end, OrderConstraints::RealTime) }
 }

@@ -66,18 +66,18 @@ impl Row {
 
 impl Table {
     pub(super) fn new(lanes: &[LaneConfig], outcomes: &[Outcome]) -> Self {
-        let row = |(place, lane): (usize, &LaneConfig)| Row {
+        let row = |(index, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
-            figures: (0..FIGURES.len()).map(|figure| over(outcomes, place, figure)).collect(),
+            figures: (0..FIGURES.len()).map(|figure| estimate(outcomes, index, figure)).collect(),
             best: Vec::new(),
-            fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[place].value()),
-            paired: (place > 0).then(|| paired(outcomes, place)).flatten(),
-            parted: outcomes.first().and_then(|first| first.parted[place].as_ref()).map(in_words),
+            fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
+            paired: (index > 0).then(|| paired(outcomes, index)).flatten(),
+            parted: outcomes.first().and_then(|first| first.parted[index].as_ref()).map(describe),
         };
         let mut table = Self { seeds: outcomes.len() as u32, lanes: lanes.iter().enumerate().map(row).collect() };
         let shortfalls = table.shortfalls();
-        for (place, known) in FIGURES.iter().enumerate() {
-            let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[place]).collect();
+        for (index, known) in FIGURES.iter().enumerate() {
+            let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[index]).collect();
             for (row, mark) in table.lanes.iter_mut().zip(known.best(&estimates, &shortfalls)) {
                 row.best.push(mark);
             }
@@ -94,8 +94,8 @@ impl Table {
 }
 
 /// A figure of a lane over the seeds in which it has one.
-fn over(outcomes: &[Outcome], lane: usize, place: usize) -> Option<Estimate> {
-    let values: Vec<_> = outcomes.iter().filter_map(|outcome| outcome.figures[lane][place]).collect();
+fn estimate(outcomes: &[Outcome], lane: usize, index: usize) -> Option<Estimate> {
+    let values: Vec<_> = outcomes.iter().filter_map(|outcome| outcome.figures[lane][index]).collect();
     Estimate::of(&values)
 }
 
@@ -111,7 +111,7 @@ fn paired(outcomes: &[Outcome], lane: usize) -> Option<Paired> {
     })
 }
 
-fn in_words(parted: &NamedDifference) -> FirstDifference {
+fn describe(parted: &NamedDifference) -> FirstDifference {
     let NamedDifference { difference, names: [here, first] } = parted;
     let words = |one: Option<super::Move>, names: &Option<(String, String)>| match (one, names) {
         (Some(one), Some((node, task))) => match one.doing {

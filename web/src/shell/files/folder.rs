@@ -15,7 +15,7 @@ const ENTRIES_MAX: usize = 10 * FILES_MAX;
 pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
     let items = get(data, "items").unchecked_into::<Array>();
     let entries: Vec<JsValue> =
-        items.iter().filter_map(|item| returned(&item, "webkitGetAsEntry")).filter(JsValue::is_object).collect();
+        items.iter().filter_map(|item| call_method(&item, "webkitGetAsEntry")).filter(JsValue::is_object).collect();
     entries.iter().any(is_folder).then_some(entries)
 }
 
@@ -30,11 +30,11 @@ pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
         }
         if !is_folder(&entry) {
             if is_manifest_name(&name) {
-                found.extend(called_back(&entry, "file").await.map(JsCast::unchecked_into));
+                found.extend(call_with_callbacks(&entry, "file").await.map(JsCast::unchecked_into));
             }
-        } else if let Some(reader) = returned(&entry, "createReader").filter(|_| depth <= DEPTH_MAX) {
+        } else if let Some(reader) = call_method(&entry, "createReader").filter(|_| depth <= DEPTH_MAX) {
             // A reader gives some entries at a time, and none at the end.
-            while let Some(some) = called_back(&reader, "readEntries")
+            while let Some(some) = call_with_callbacks(&reader, "readEntries")
                 .await
                 .map(JsCast::unchecked_into::<Array>)
                 .filter(|it| it.length() > 0)
@@ -51,12 +51,12 @@ fn is_folder(entry: &JsValue) -> bool {
     get(entry, "isDirectory").as_bool() == Some(true)
 }
 
-fn returned(owner: &JsValue, method: &str) -> Option<JsValue> {
+fn call_method(owner: &JsValue, method: &str) -> Option<JsValue> {
     call(owner, method, &JsValue::UNDEFINED, &JsValue::UNDEFINED)
 }
 
 /// What a method gives to its first callback; `None` when it calls its second.
-async fn called_back(owner: &JsValue, method: &str) -> Option<JsValue> {
+async fn call_with_callbacks(owner: &JsValue, method: &str) -> Option<JsValue> {
     let promise = Promise::new(&mut |done, failed| {
         if call(owner, method, &done, &failed).is_none() {
             // Rejecting a promise does not fail.

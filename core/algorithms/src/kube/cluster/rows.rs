@@ -12,14 +12,14 @@ use std::sync::Arc;
 
 /// How much of one resource there is on a node, and what is taken.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::kube) struct Share {
+pub(in crate::kube) struct ResourceUsage {
     pub(in crate::kube) allocatable: i64,
     pub(in crate::kube) requested: i64,
     /// The same with what containers count for that say nothing of CPU or memory.
     pub(in crate::kube) nonzero: i64,
 }
 
-impl Share {
+impl ResourceUsage {
     /// Can be below 0: when a node shrinks, its pods stay.
     pub(in crate::kube) fn free(&self) -> i64 {
         self.allocatable - self.requested
@@ -29,8 +29,8 @@ impl Share {
 /// What every node has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::kube) struct NodeCapacity {
-    pub(in crate::kube) cpu: Share,
-    pub(in crate::kube) memory: Share,
+    pub(in crate::kube) cpu: ResourceUsage,
+    pub(in crate::kube) memory: ResourceUsage,
     pub(in crate::kube) pods: u32,
     /// `u32::MAX` when there is no bound.
     pub(in crate::kube) pods_max: u32,
@@ -38,7 +38,7 @@ pub(in crate::kube) struct NodeCapacity {
 
 /// Whether a node is there, and whether it is in any way special.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::kube) enum Mark {
+pub(in crate::kube) enum NodeStatus {
     Gone,
     Plain,
     /// Has taints that keep pods away.
@@ -47,7 +47,7 @@ pub(in crate::kube) enum Mark {
     Unschedulable,
 }
 
-impl Mark {
+impl NodeStatus {
     pub(super) fn of(node: &Node) -> Self {
         if node.unschedulable {
             Self::Unschedulable
@@ -66,12 +66,12 @@ impl Cluster {
     }
 
     /// How many nodes are there.
-    pub(in crate::kube) fn there(&self) -> usize {
+    pub(in crate::kube) fn node_count(&self) -> usize {
         self.by_name.len()
     }
 
     /// One that is there.
-    pub(in crate::kube) fn known(&self, node: NodeId) -> &Node {
+    pub(in crate::kube) fn existing_node(&self, node: NodeId) -> &Node {
         self.nodes[node.index()].as_deref().expect("only nodes that are there are looked at")
     }
 
@@ -85,12 +85,15 @@ impl Cluster {
 
     /// Nodes with what every decision looks at, those that are gone too.
     #[inline]
-    pub(in crate::kube) fn rows(&self, range: Range<usize>) -> impl Iterator<Item = (NodeId, Mark, &NodeCapacity)> {
+    pub(in crate::kube) fn rows(
+        &self,
+        range: Range<usize>,
+    ) -> impl Iterator<Item = (NodeId, NodeStatus, &NodeCapacity)> {
         let rows = self.marks[range.clone()].iter().zip(&self.capacities[range.clone()]);
-        range.zip(rows).map(|(place, (mark, room))| (NodeId(place as u32), *mark, room))
+        range.zip(rows).map(|(index, (mark, room))| (NodeId(index as u32), *mark, room))
     }
 
-    pub(in crate::kube) fn mark(&self, node: NodeId) -> Mark {
+    pub(in crate::kube) fn mark(&self, node: NodeId) -> NodeStatus {
         self.marks[node.index()]
     }
 
@@ -98,7 +101,7 @@ impl Cluster {
         &self.capacities[node.index()]
     }
 
-    pub(in crate::kube) fn share(&self, resource: ResourceId, node: NodeId) -> &Share {
+    pub(in crate::kube) fn share(&self, resource: ResourceId, node: NodeId) -> &ResourceUsage {
         match resource {
             CPU => &self.capacities[node.index()].cpu,
             MEMORY => &self.capacities[node.index()].memory,
@@ -106,11 +109,11 @@ impl Cluster {
         }
     }
 
-    pub(super) fn share_mut(&mut self, resource: ResourceId, place: usize) -> &mut Share {
+    pub(super) fn share_mut(&mut self, resource: ResourceId, index: usize) -> &mut ResourceUsage {
         match resource {
-            CPU => &mut self.capacities[place].cpu,
-            MEMORY => &mut self.capacities[place].memory,
-            other => &mut self.others[other - 2][place],
+            CPU => &mut self.capacities[index].cpu,
+            MEMORY => &mut self.capacities[index].memory,
+            other => &mut self.others[other - 2][index],
         }
     }
 
@@ -171,7 +174,7 @@ impl Cluster {
         self.images.get(image).map(Vec::as_slice)
     }
 
-    pub(in crate::kube) fn any_less_welcome(&self) -> bool {
-        self.less_welcome > 0
+    pub(in crate::kube) fn has_soft_taints(&self) -> bool {
+        self.soft_tainted > 0
     }
 }

@@ -142,7 +142,7 @@ impl World {
                 self.set_elections(|world, place| world.now + min + Duration(step.0 * place as u64))
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
-                if !self.catch_message(Seq(*message), input) {
+                if !self.intercept_message(Seq(*message), input) {
                     self.catch_packet(Seq(*message), input);
                 }
                 true

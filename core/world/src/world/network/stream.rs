@@ -66,7 +66,7 @@ impl World {
         let soonest = self.now + transit;
         let arrives = (soonest + retries).max(due);
         if crowd >= WAY && body.is_resent(self.plane.is_some()) && !self.carries_window(envelope, crowd) {
-            return self.crowd_out(envelope, arrives, sink);
+            return self.drop_for_overflow(envelope, arrives, sink);
         }
         // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
         self.network.link(way).due = arrives + Duration(u64::from(!retries.is_zero()));
@@ -86,7 +86,7 @@ impl World {
         });
         self.expect_message(slot, due, idle);
         if let Some(later) = again {
-            self.double(slot, later);
+            self.duplicate(slot, later);
         }
     }
 
@@ -123,7 +123,7 @@ impl World {
 
     /// The same message arrives again so much later. A connection drops it then; a heartbeat is heard twice.
     #[cold]
-    fn double(&mut self, slot: u32, later: Duration) {
+    fn duplicate(&mut self, slot: u32, later: Duration) {
         let Some((flight, _)) = self.network.flight(slot) else { return };
         let due = flight.arrives + later;
         let fate = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
@@ -135,7 +135,7 @@ impl World {
 
     /// There is too much on the way already.
     #[cold]
-    fn crowd_out(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) {
+    fn drop_for_overflow(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) {
         let sent = self.emit_sent(envelope, due, sink);
         let (message, what) = (sent.unwrap_or_default(), envelope.body.kind());
         self.emit(sink, envelope.from, sent, EventKind::MessageDropped { message, what, reason: DropReason::Full });
@@ -228,7 +228,7 @@ impl World {
     }
 
     /// A person takes a message out, holds it, or lets it arrive now; false when it is not on this kind of way.
-    pub(in crate::world) fn catch_message(&mut self, sent_as: Seq, input: &Input) -> bool {
+    pub(in crate::world) fn intercept_message(&mut self, sent_as: Seq, input: &Input) -> bool {
         let Some((slot, flight)) = self.network.find(sent_as) else { return false };
         if let Input::Drop(_) = input {
             flight.fate = Some(DropReason::Taken);

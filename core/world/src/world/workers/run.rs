@@ -42,7 +42,7 @@ impl World {
                 return;
             }
             if server.queue.watches() {
-                server.show_itself(id.node, now);
+                server.inform_queue(id.node, now);
             }
             let Some(&head) = server.queue.peek(now) else { return };
             if server.has_capacity(&head.demand) {

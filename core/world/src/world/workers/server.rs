@@ -207,7 +207,7 @@ impl Server {
     }
 
     /// Shows its queue what it has and what runs.
-    pub fn show_itself(&mut self, node: NodeId, now: Time) {
+    pub fn inform_queue(&mut self, node: NodeId, now: Time) {
         let Self { capacity, free, speed, .. } = *self;
         let machine = Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
         let held = |running: &Running| Held { item: self.progress(running, now), node, since: now };
