@@ -48,7 +48,7 @@ hashing:
   wrong: [[{at: 5s, set_balance: maglev}], [{at: 5s, set_balance: least_connections}], [{at: 5s, set_balance: round_robin}], [{at: 100s, set_balance: bounded_load}]]
 packing:
   right: [[{at: 10ms, set_place: best_fit}], [{at: 1s, set_place: first_fit}]]
-  wrong: [[{at: 10ms, set_place: worst_fit}], [{at: 10ms, set_place: kube}], [{at: 60s, set_place: first_fit}], [{at: 30s, set_place: kube}]]
+  wrong: [[{at: 10ms, set_place: worst_fit}], [{at: 10ms, set_place: kube}], [{at: 100s, set_place: best_fit}], [{at: 30s, set_place: kube}]]
 graphs:
   right: [[{at: 1s, remove_node: w4}], [{at: 60s, remove_node: w4}]]
   wrong: [[{at: 5s, remove_node: w1}], [{at: 30s, remove_node: w6}], [{at: 60s, remove_node: w3}], [{at: 95s, remove_node: w4}]]

@@ -76,9 +76,10 @@ write-graphs:
 write-autoscaling:
   right:
     - let mean = 5.0; fn replicas(metrics) { mean += (metrics.busy - mean) / 2; 1.5 * mean + 1 }
-    - fn replicas(metrics) { 1.4 * metrics.busy + 2 }
+    - fn replicas(metrics) { 1.5 * metrics.busy + 2.5 }
   wrong:
     - fn replicas(metrics) { 8 }
+    - fn replicas(metrics) { 11 }
     - fn replicas(metrics) { 16 }
     - fn replicas(metrics) { if metrics.now < 330 { 16 } else { 1 } }
     - fn replicas(metrics) { if metrics.now < 240 { 10 } else { 5 } }

@@ -36,10 +36,10 @@ start: |
   }
 tests:
   - metric: all.wait.p90
-    max: 3
-    say: {en: "9 of 10 requests wait at most 3 s", zh: "九成请求的等待时间不超过 3 秒"}
+    max: 6
+    say: {en: "9 of 10 requests wait at most 6 s", zh: "九成请求的等待时间不超过 6 秒"}
   - metric: autoscalers.web.mean_replicas
-    max: 1.3
+    max: 1.6
     reference: as-is
     guard: true
-    say: {en: "On average there are at most 1.3 times as many replicas as under a utilisation target of 60 %", zh: "平均副本数至多是目标利用率为 60% 时的 1.3 倍"}
+    say: {en: "On average there are at most 1.6 times as many replicas as under a utilisation target of 60 %", zh: "平均副本数至多是目标利用率为 60% 时的 1.6 倍"}

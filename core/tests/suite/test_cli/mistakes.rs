@@ -36,7 +36,7 @@ fn a_wrong_node_fails_each_challenge() {
         ("3a", "echo"),
         ("3c", "broadcast_flood"),
         ("3d", "broadcast_retry"),
-        ("3e", "broadcast_retry"),
+        ("3e", "broadcast_flood"),
         ("4", "g_counter_wrong"),
         ("5a", "echo"),
         ("5b", "kafka_wrong"),
