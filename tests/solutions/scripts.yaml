@@ -76,7 +76,7 @@ write-graphs:
 write-autoscaling:
   right:
     - let mean = 5.0; fn replicas(metrics) { mean += (metrics.busy - mean) / 2; 1.5 * mean + 1 }
-    - fn replicas(metrics) { 1.5 * metrics.busy + 2.5 }
+    - fn replicas(metrics) { 1.4 * metrics.busy + 2 }
   wrong:
     - fn replicas(metrics) { 8 }
     - fn replicas(metrics) { 11 }

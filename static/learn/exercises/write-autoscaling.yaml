@@ -35,11 +35,11 @@ start: |
       metrics.backlog
   }
 tests:
-  - metric: all.wait.p90
-    max: 6
-    say: {en: "9 of 10 requests wait at most 6 s", zh: "九成请求的等待时间不超过 6 秒"}
+  - metric: all.wait.p50
+    max: 0.1
+    say: {en: "Most requests are served at once: the median wait is at most 0.1 s", zh: "多数请求一到就得到处理：等待时间的中位数不超过 0.1 秒"}
   - metric: autoscalers.web.mean_replicas
-    max: 1.6
+    max: 1.4
     reference: as-is
     guard: true
-    say: {en: "On average there are at most 1.6 times as many replicas as under a utilisation target of 60 %", zh: "平均副本数至多是目标利用率为 60% 时的 1.6 倍"}
+    say: {en: "On average there are at most 1.4 times as many replicas as under a utilisation target of 60 %", zh: "平均副本数至多是目标利用率为 60% 时的 1.4 倍"}
