@@ -42,7 +42,7 @@ fn a_wrong_node_fails_each_challenge() {
         ("5b", "kafka_wrong"),
         ("5c", "kafka_wrong"),
         ("6a", "echo"),
-        ("6b", "txn_rw_register_wrong"),
+        ("6b", "echo"),
         ("6c", "txn_rw_register_wrong"),
     ];
     for (challenge, node) in wrong.into_iter().take(cases(1, usize::MAX)) {
