@@ -10,5 +10,7 @@ export class Gif {
   finish(): Uint8Array<ArrayBuffer>;
 }
 
+/** The most bytes that `classText` takes. */
+export function archiveMax(): number;
 /** The text of what a course system has exported: a table in any encoding, a workbook, or an archive of submissions. */
 export function classText(bytes: Uint8Array): string;

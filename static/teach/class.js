@@ -3,8 +3,6 @@ import { ask, built, lang, part, serve } from "./tool.js";
 
 /** One byte more than an exercise may have: enough for the module to say that a file is too long. */
 const FILE_MAX = 1_000_001;
-/** One byte more than an archive may have. */
-const EXPORT_MAX = 500_000_001;
 const tool = part(document, "#class-tool", HTMLElement);
 
 /**
@@ -30,7 +28,7 @@ serve(tool, async () => {
   const [file] = exported.files ?? [];
   if (file) {
     [exported.value, pasted.required] = ["", true];
-    pasted.value = await ask("classText", file.slice(0, EXPORT_MAX));
+    pasted.value = await ask("classText", file);
   }
   const links = part(tool, "[name=links]", HTMLTextAreaElement).value.split(/\s+/).filter(Boolean);
   const files = [...(part(tool, "[name=files]", HTMLInputElement).files ?? [])];

@@ -12,7 +12,7 @@ const loaded = import(address).then(async (module) => {
 async function classText(file) {
   const codecs = await import("../codecs/codecs.js");
   await codecs.default();
-  return codecs.classText(new Uint8Array(await file.arrayBuffer()));
+  return codecs.classText(new Uint8Array(await file.slice(0, codecs.archiveMax() + 1).arrayBuffer()));
 }
 
 addEventListener("message", async ({ data: [call, options], ports: [reply] }) => {

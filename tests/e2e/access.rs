@@ -51,10 +51,11 @@ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> 
         }
         for key in few(2, ["e", "?", "p", "b", "w", "j", "q"]) {
             page.type_text(key).await?;
-            page.until("a sheet", async || Ok(page.ask::<bool>(SHEET, Vec::new()).await?.then_some(()))).await?;
+            page.until("a sheet", async || Ok(page.ask::<bool>(STYLESHEET, Vec::new()).await?.then_some(()))).await?;
             look(page, &axe, &format!("the sheet of {key}")).await?;
             page.press(&[Key::Escape]).await?;
-            page.until("no sheet", async || Ok((!page.ask::<bool>(SHEET, Vec::new()).await?).then_some(()))).await?;
+            page.until("no sheet", async || Ok((!page.ask::<bool>(STYLESHEET, Vec::new()).await?).then_some(())))
+                .await?;
         }
         page.choose("scenario", SCENARIOS[0]).await?;
         page.click("open-race").await?;
@@ -100,7 +101,7 @@ pub async fn look(page: &Page, axe: &str, what: &str) -> Result<()> {
 
 const TABS: &str = r#"return [...document.querySelectorAll("[role=tab]")].map((tab) => tab.dataset.testid);"#;
 
-const SHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 const CLICK: &str = r#"
 const one = document.querySelector(`[data-testid^="${arguments[0]}"]`);

@@ -29,7 +29,7 @@ return [...document.querySelectorAll("[data-testid=ring] .seat")].map((seat) => 
   term: Number(seat.dataset.term),
 }));"#;
 
-const STRETCHES: &str = r#"
+const INTERVALS_MAX: &str = r#"
 return [...document.querySelectorAll("[data-testid=terms] .reign")].map((one) => ({
   role: one.dataset.role, term: Number(one.dataset.term), width: one.getBoundingClientRect().width,
 }));"#;
@@ -94,7 +94,7 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         ensure!(page.moment().await?.count("rejected")? == 0, "a task was turned away");
 
         page.click("tab-terms").await?;
-        let stretches: Vec<Stretch> = page.ask(STRETCHES, Vec::<Value>::new()).await?;
+        let stretches: Vec<Stretch> = page.ask(INTERVALS_MAX, Vec::<Value>::new()).await?;
         let led = |term: u64| stretches.iter().find(move |one| one.role == "leader" && one.term == term);
         let before = led(first.term).context("the lanes do not show the first leader")?;
         let after = led(second.term).context("the lanes do not show the second leader")?;

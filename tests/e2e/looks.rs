@@ -64,10 +64,11 @@ async fn every_size(page: &Page, theme: &str) -> Result<()> {
         }
         for sheet in ["edit", "help"] {
             page.type_text(if sheet == "edit" { "e" } else { "?" }).await?;
-            page.until(sheet, async || Ok(page.ask::<bool>(SHEET, Vec::new()).await?.then_some(()))).await?;
+            page.until(sheet, async || Ok(page.ask::<bool>(STYLESHEET, Vec::new()).await?.then_some(()))).await?;
             fits(page, sheet).await?;
             page.type_text("\u{e00c}").await?;
-            page.until("no sheet", async || Ok((!page.ask::<bool>(SHEET, Vec::new()).await?).then_some(()))).await?;
+            page.until("no sheet", async || Ok((!page.ask::<bool>(STYLESHEET, Vec::new()).await?).then_some(())))
+                .await?;
         }
         page.type_text("v").await?;
         for tab in ["race-lanes", "race-sweep"] {
@@ -84,7 +85,7 @@ async fn every_size(page: &Page, theme: &str) -> Result<()> {
     Ok(())
 }
 
-const SHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 /// Nothing is wider than the window, and all of the transport is within it.
 pub async fn fits(page: &Page, what: &str) -> Result<()> {

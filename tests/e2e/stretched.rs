@@ -48,10 +48,10 @@ async fn walk(page: &Page, width: u32, found: &mut Vec<String>) -> Result<()> {
     }
     for key in SHEETS {
         page.type_text(key).await?;
-        page.until("a sheet", async || Ok(page.ask::<bool>(SHEET, Vec::new()).await?.then_some(()))).await?;
+        page.until("a sheet", async || Ok(page.ask::<bool>(STYLESHEET, Vec::new()).await?.then_some(()))).await?;
         see(&format!("the sheet of {key}")).await?;
         page.press(&[Key::Escape]).await?;
-        page.until("no sheet", async || Ok((!page.ask::<bool>(SHEET, Vec::new()).await?).then_some(()))).await?;
+        page.until("no sheet", async || Ok((!page.ask::<bool>(STYLESHEET, Vec::new()).await?).then_some(()))).await?;
     }
     page.type_text("v").await?;
     for tab in ["race-lanes", "race-sweep"] {
@@ -61,7 +61,7 @@ async fn walk(page: &Page, width: u32, found: &mut Vec<String>) -> Result<()> {
     page.click("close-race").await
 }
 
-const SHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
+const STYLESHEET: &str = "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
 /// Where a text of the catalogue, which has its accents, is not whole in sight.
 const CUT: &str = include_str!("stretched.js");

@@ -19,7 +19,7 @@ use switchyard::link::{self, Link};
 use switchyard::scenario::{Input, Policies, Scenario, Step};
 use switchyard::session::Session;
 use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::talk::{self, Order};
+use switchyard_picture::embed::host_messages::{self, Order};
 use switchyard_picture::player::Player;
 
 const CASES: u32 = 10_000;
@@ -232,7 +232,11 @@ fn message() -> impl Strategy<Value = (String, String)> {
 #[test]
 fn orders_are_good_before_they_are_changed() {
     for text in orders() {
-        assert!(matches!(talk::order("act", &text), Ok(Order::Act(_))), "{text}: {:?}", talk::order("act", &text));
+        assert!(
+            matches!(host_messages::order("act", &text), Ok(Order::Act(_))),
+            "{text}: {:?}",
+            host_messages::order("act", &text)
+        );
     }
 }
 
@@ -242,7 +246,7 @@ fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
     let mut outcome = Outcome::Valid;
     for (verb, with) in messages {
         let now = player.session().borrow().now();
-        outcome = match talk::order(&verb, &with) {
+        outcome = match host_messages::order(&verb, &with) {
             Ok(Order::Act(input)) => match player.act(*input) {
                 Ok(_) => {
                     player.seek(Time(now.0 + 5_000));
@@ -258,7 +262,7 @@ fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
             Err(error) => refused(&error)?,
         };
     }
-    let state = talk::state(&player.session().borrow(), false);
+    let state = host_messages::state(&player.session().borrow(), false);
     let read: Result<serde_json::Value, _> = serde_json::from_str(&state);
     prop_assert!(read.is_ok_and(|state| state["view"]["workers"].is_array()), "{}", state);
     Ok(outcome)

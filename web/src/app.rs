@@ -39,14 +39,14 @@ use crate::modes::jobs::jobs;
 use crate::modes::present::present;
 use crate::modes::protocols::{Chooser, notice, protocols};
 use crate::modes::race::race;
-use crate::modes::script::desk;
+use crate::modes::script::editor;
 use crate::panels::panels;
 use crate::shell::announcer::Announcer;
 use crate::shell::files::{carries, open_dropped};
 use crate::shell::headline::headline;
 use crate::shell::keyboard;
 use crate::shell::offer::offer;
-use crate::shell::peek::Peek;
+use crate::shell::tooltip::Tooltip;
 use crate::shell::topbar::top_bar;
 use crate::shell::transport::transport;
 use crate::stage::paint::Painter;
@@ -68,7 +68,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Duration;
-use switchyard_picture::embed::talk::Order;
+use switchyard_picture::embed::host_messages::Order;
 use switchyard_picture::frame::{Frame, Side};
 use switchyard_picture::library::Opened;
 use switchyard_picture::player::Player;
@@ -113,7 +113,7 @@ pub enum Msg {
     /// The browser should keep where we are.
     Keep,
     /// The background worker told something.
-    News(WorkerMessage),
+    FromWorker(WorkerMessage),
     /// The page around this one wants something: the number of the order, and what.
     Order(f64, Order),
 }
@@ -195,7 +195,7 @@ pub struct App {
     embedding: Embedding,
     /// True when something was done to the run from the inspector: what had the focus there may be gone.
     refocus: bool,
-    keeper: Autosave,
+    autosave: Autosave,
     /// Hears when the whole screen is taken back, while the run is presented.
     screen: Option<EventListener>,
 }
@@ -211,7 +211,7 @@ impl Component for App {
         let mut ui = Ui { lang: Lang::of_tag(&lang), theme, layout: Layout::remembered(), ..Ui::default() };
         let (mut player, embedding) =
             embedding::first(&mut ui).unwrap_or_else(|| (change::first_run(&mut ui), Embedding::default()));
-        if ui.embed.is_none() && browser::motion_is_unwelcome() {
+        if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
         player.set_easing(ui.eased(), ui.calm(), ui.present.is_some());
@@ -246,7 +246,7 @@ impl Component for App {
             announcer: Announcer::default(),
             embedding,
             refocus: false,
-            keeper: Autosave::default(),
+            autosave: Autosave::default(),
             screen: None,
         };
         app.apply_theme();
@@ -325,7 +325,7 @@ impl Component for App {
             Msg::Readdressed if self.ui.embed.is_some() => return false,
             Msg::Readdressed => self.follow_address(cx),
             Msg::Order(id, order) => self.execute(cx, id, order),
-            Msg::News(news) => self.hear(news),
+            Msg::FromWorker(message) => self.on_worker_message(message),
         }
         self.drawing_ms = browser::now_ms();
         let branch = self.frame.branch;
@@ -388,7 +388,7 @@ impl Component for App {
             Mode::Compare(beside) => html! { <>{ compare(&scene, beside) }</> },
             Mode::Script(writing) => html! {
                 <>
-                    { desk(&scene, writing) }
+                    { editor(&scene, writing) }
                     if embed.is_none() && self.ui.subject != Selected::System { { inspector(&scene) } }
                 </>
             },
@@ -421,7 +421,7 @@ impl Component for App {
                 if mode.has_transport() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
                 if embed.is_some() { { embedding::foot(&scene) } }
                 <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.said }</p>
-                <Peek ..scene.clone() />
+                <Tooltip ..scene.clone() />
                 { dialog }
                 { banner(&scene) }
                 { offer(&scene) }
@@ -534,7 +534,7 @@ impl App {
     /// Draws the picture between two drawings of the page, in at most half of the time.
     fn move_picture(&mut self) {
         let began = browser::now_ms();
-        if let Some(document) = browser::document().filter(|_| !browser::motion_is_unwelcome()) {
+        if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {
             self.picture.paint(&document, &self.player.frame(), &self.ui, false);
         }
         self.picture_ms = began + 2.0 * (browser::now_ms() - began);

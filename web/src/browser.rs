@@ -3,7 +3,7 @@
 pub mod save;
 
 pub use switchyard_browser::{
-    Resizing, copy, document, focus_first, forget, is_dark, motion_is_unwelcome, read, root, store, stored, window,
+    Resizing, copy, document, focus_first, forget, is_dark, prefers_reduced_motion, read, root, store, stored, window,
 };
 
 use gloo_timers::callback::Timeout;
@@ -81,17 +81,6 @@ pub fn height_of(selector: &str) -> Option<u32> {
     u32::try_from(element(selector)?.scroll_height()).ok()
 }
 
-/// Puts `text` on the clipboard at once, and tells later whether the browser has allowed it.
-pub fn copied(text: &str) -> impl Future<Output = bool> + use<> {
-    let written = copy(text).map(JsFuture::from);
-    async move {
-        match written {
-            Some(written) => written.await.is_ok(),
-            None => false,
-        }
-    }
-}
-
 /// Selects the text of an element, and copies it in the old way, which a frame may do without a permission.
 pub fn select_and_copy(selector: &str) -> Option<()> {
     let shown = element(selector)?;
@@ -135,7 +124,7 @@ fn window_px() -> f64 {
 }
 
 /// About how wide the timeline is, in CSS pixels, from the window alone: asking the element would make the browser lay out.
-pub fn rail_px() -> f64 {
+pub fn timeline_px() -> f64 {
     let width = window_px();
     // A phone gives it the whole width; elsewhere the other controls of the transport stand beside it.
     let beside = if width < 640.0 { 24.0 } else { 560.0 };

@@ -83,7 +83,7 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     let on_copy = Closure::<dyn Fn()>::new(move || {
         text.select();
         // The text is selected, so that it can be copied by hand where this is refused.
-        let _ = browser::copy(&text.value());
+        drop(browser::copy(&text.value()));
     });
     copy.add_event_listener_with_callback("click", on_copy.as_ref().unchecked_ref())?;
     on_copy.forget();

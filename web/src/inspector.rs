@@ -28,9 +28,9 @@ pub fn inspector(scene: &Scene) -> Html {
         Selected::Control => system::control(scene),
         Selected::Replica(id) => replica::replica(scene, id),
         Selected::Worker(id) => worker::worker(scene, id),
-        Selected::Task(id) => html! { <task::TaskStory scene={scene.clone()} {id} /> },
+        Selected::Task(id) => html! { <task::TaskTimeline scene={scene.clone()} {id} /> },
         Selected::Service(id) => service::service(scene, id),
-        Selected::Container(id) => html! { <container::ContainerStory scene={scene.clone()} {id} /> },
+        Selected::Container(id) => html! { <container::ContainerTimeline scene={scene.clone()} {id} /> },
     };
     // Where the inspector is a drawer, even the whole system can be closed.
     let whole = scene.ui.subject == Selected::System;

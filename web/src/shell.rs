@@ -3,9 +3,9 @@
 pub mod topbar;
 pub mod headline;
 pub mod transport;
-pub mod peek;
+pub mod tooltip;
 pub mod offer;
 pub mod announcer;
 pub mod keyboard;
 pub mod files;
-pub mod talk;
+pub mod host_messages;

@@ -13,7 +13,7 @@ pub mod field;
 pub mod paint;
 pub mod picture;
 pub mod ring;
-pub mod rove;
+pub mod roving_focus;
 mod worker_card;
 mod parts;
 
@@ -40,7 +40,7 @@ pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
             if scene.ui.shows_picture(&scene.frame) { { picture::picture(scene) } } else {
-                { yard(scene) }
+                { scene_view(scene) }
                 { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
                 if scene.frame.view.metrics.elastic.is_some() { { elastic::board(scene) } }
                 if scene.frame.view.metrics.batch.is_some() { { board(scene) } }
@@ -52,7 +52,7 @@ pub fn stage(scene: &Scene) -> Html {
 }
 
 /// Where everything stands and moves. There are two of it while two branches are compared, and what differs is marked.
-pub fn yard(scene: &Scene) -> Html {
+pub fn scene_view(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
     let shown = view.workers.iter().filter(|worker| worker.health != Health::Removed);
@@ -75,7 +75,7 @@ pub fn yard(scene: &Scene) -> Html {
     // A lesson on consensus alone: no workload and no workers.
     let bare = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let hosting = !view.services.is_empty();
-    let stop = rove::stop(&scene.ui, shown.clone().map(|worker| Selected::Worker(worker.id)), None);
+    let stop = roving_focus::stop(&scene.ui, shown.clone().map(|worker| Selected::Worker(worker.id)), None);
     html! {
         <div ~style={mapped.then(|| format!("--weight:{}px", numbers::decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
                 <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
@@ -101,7 +101,7 @@ pub fn yard(scene: &Scene) -> Html {
                     if mapped {
                         <field::Field ..scene.clone() />
                     } else {
-                        <div class="grid" data-site="grid" data-group="" onkeydown={rove::keys} ~style={columns(shown.clone().count())}>
+                        <div class="grid" data-site="grid" data-group="" onkeydown={roving_focus::keys} ~style={columns(shown.clone().count())}>
                             { for shown.map(|worker| html! {
                                 <WorkerCard key={worker.id.0} face={WorkerModel::of(worker, view, room, cut_from(Site::Worker(worker.id)))} lang={scene.ui.lang}
                                     differs={scene.frame.contrast.workers.contains(&worker.id)} {side}

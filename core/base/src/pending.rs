@@ -111,7 +111,7 @@ pub struct EventQueue<T> {
     /// How many there were, at their place in an order.
     pushes: u64,
     /// By slot. Invariant: an entry with a slot is alive if and only if its holder has queued it.
-    holders: Vec<SlotOwner>,
+    owners: Vec<SlotOwner>,
     free: Vec<u32>,
     dead: usize,
 }
@@ -119,7 +119,7 @@ pub struct EventQueue<T> {
 impl<T: Copy> Default for EventQueue<T> {
     fn default() -> Self {
         let (heap, lanes) = (Heap::EMPTY, [SliceQueue::EMPTY; 2]);
-        Self { heap, lanes, seen: None, len: 0, pushes: 0, holders: Vec::new(), free: Vec::new(), dead: 0 }
+        Self { heap, lanes, seen: None, len: 0, pushes: 0, owners: Vec::new(), free: Vec::new(), dead: 0 }
     }
 }
 
@@ -168,12 +168,12 @@ impl<T: Copy> EventQueue<T> {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
         let slot = self.free.pop().unwrap_or_else(|| {
-            self.holders.push(SlotOwner::default());
-            (self.holders.len() - 1) as u32
+            self.owners.push(SlotOwner::default());
+            (self.owners.len() - 1) as u32
         });
         assert!(u64::from(slot) < NO_SLOT, "too many timers are pending");
         let order = self.next_order(rank) | u64::from(slot);
-        self.holders[slot as usize] = SlotOwner { at: at.0, order, queued_at: at.0, queued: order };
+        self.owners[slot as usize] = SlotOwner { at: at.0, order, queued_at: at.0, queued: order };
         self.heap.insert(Entry { at: at.0, order, item });
         TimerId(order)
     }
@@ -189,7 +189,7 @@ impl<T: Copy> EventQueue<T> {
         };
         self.len -= 1;
         let order = self.next_order(rank) | id.0 & SLOT_MASK;
-        let holder = &mut self.holders[slot_of(order)];
+        let holder = &mut self.owners[slot_of(order)];
         (holder.at, holder.order) = (at.0, order);
         if self.heap.top().is_some_and(|top| top.order == queued) {
             self.settle_top();
@@ -270,13 +270,13 @@ impl<T: Copy> EventQueue<T> {
 
     #[inline]
     fn holder(&self, id: TimerId) -> Option<&SlotOwner> {
-        self.holders.get(slot_of(id.0)).filter(|holder| holder.order == id.0)
+        self.owners.get(slot_of(id.0)).filter(|holder| holder.order == id.0)
     }
 
     /// Frees the slot that this order holds.
     #[inline]
     fn retire(&mut self, order: u64) {
-        self.holders[slot_of(order)] = SlotOwner::default();
+        self.owners[slot_of(order)] = SlotOwner::default();
         self.free.push(slot_of(order) as u32);
     }
 
@@ -284,7 +284,7 @@ impl<T: Copy> EventQueue<T> {
     #[inline]
     fn settle_top(&mut self) {
         while let Some(&top) = self.heap.top()
-            && let Some(holder) = self.holders.get_mut(slot_of(top.order)).filter(|holder| holder.order != top.order)
+            && let Some(holder) = self.owners.get_mut(slot_of(top.order)).filter(|holder| holder.order != top.order)
         {
             if holder.queued == top.order {
                 let SlotOwner { at, order, .. } = *holder;
@@ -300,8 +300,8 @@ impl<T: Copy> EventQueue<T> {
     /// Removes all cancelled entries.
     #[inline(never)]
     fn sweep(&mut self) {
-        let holders = &self.holders;
-        self.heap.retain(|entry| holders.get(slot_of(entry.order)).is_none_or(|holder| holder.queued == entry.order));
+        let owners = &self.owners;
+        self.heap.retain(|entry| owners.get(slot_of(entry.order)).is_none_or(|holder| holder.queued == entry.order));
         self.dead = 0;
         self.settle_top();
     }

@@ -151,7 +151,7 @@ impl<F: Family> Policy<F> {
     /// # Errors
     /// When there is no such parameter, or when it does not take this value; the error says what it takes.
     pub fn set(&mut self, key: &str, value: Value) -> Result<(), String> {
-        let place = self.place(key)?;
+        let place = self.position(key)?;
         let kind = self.entry().params[place].kind;
         if !kind.allows(&value) {
             return Err(format!("{key} of {} takes {kind}", self.key()));
@@ -161,7 +161,7 @@ impl<F: Family> Policy<F> {
     }
 
     /// Where the parameter called `key` stands among its parameters, or an error that says which there are.
-    fn place(&self, key: &str) -> Result<usize, String> {
+    fn position(&self, key: &str) -> Result<usize, String> {
         let params = self.entry().params;
         params.iter().position(|param| param.key == key).ok_or_else(|| {
             let known: Vec<_> = params.iter().map(|param| param.key).collect();

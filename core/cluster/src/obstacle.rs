@@ -90,7 +90,7 @@ impl Obstacles<'_> {
                 (Detail::Unaccompanied, selectors.collect::<Vec<_>>().join(","))
             }
             Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } => {
-                return self.describe_rivals(said, id, key);
+                return self.describe_conflicting_pods(said, id, key);
             }
         };
         if what.is_empty() { said.and(detail, &[&node.name]) } else { said.and(detail, &[&node.name, &what]) }
@@ -106,7 +106,7 @@ impl Obstacles<'_> {
     }
 
     /// The pods in a node's domain between which and the pod there is an anti-affinity.
-    fn describe_rivals(&self, said: Sentence, id: NodeId, key: &str) -> Sentence {
+    fn describe_conflicting_pods(&self, said: Sentence, id: NodeId, key: &str) -> Sentence {
         let (cluster, pod) = (self.cluster, self.template());
         let domain = |id| node::get(cluster, id).labels.get(key);
         let avoids = |own: &PodTemplate, other: &PodTemplate| {
@@ -132,9 +132,11 @@ impl Obstacles<'_> {
         self.pod.traits.mounts.iter().find(|mount| mount.resource.as_ref() == resource)
     }
 
-    fn names(&self, is_meant: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
-        let pods =
-            self.cluster.pods().filter(|(_, bound)| is_meant(self.cluster.pod_template(bound.template), bound.node));
+    fn names(&self, is_submission: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
+        let pods = self
+            .cluster
+            .pods()
+            .filter(|(_, bound)| is_submission(self.cluster.pod_template(bound.template), bound.node));
         distinct(pods.map(|(id, _)| short_key((self.name)(id))))
     }
 }

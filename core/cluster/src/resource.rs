@@ -12,7 +12,7 @@ pub(super) const MEMORY: &str = "memory";
 /// What the names of the topologies of volumes begin with.
 pub(super) const VOLUME: &str = "volume ";
 /// How much a node has of a volume that it reaches.
-pub(super) const PLENTY: i64 = 1 << 40;
+pub(super) const UNLIMITED: i64 = 1 << 40;
 pub(super) const MEBIBYTE: i64 = 1 << 20;
 
 /// False for ports and volumes.

@@ -116,13 +116,13 @@ impl Snapshot {
                 run.scale(workload, &own, replicas);
             }
         }
-        let (mut result, doubts) = run.finish();
-        result.summary = progress.into_iter().chain(summary(&result, &doubts)).collect();
+        let (mut result, caveats) = run.finish();
+        result.summary = progress.into_iter().chain(summary(&result, &caveats)).collect();
         Ok(result)
     }
 }
 
-fn summary(result: &WhatIf, doubts: &Caveats) -> Vec<Sentence> {
+fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
     let failed = |kind| result.setbacks.iter().filter(|it| it.kind == kind).map(|it| it.pods.len()).sum::<usize>();
     let moved = result.moves.iter().filter(|it| it.from.is_some()).count();
     let counts = [
@@ -138,7 +138,7 @@ fn summary(result: &WhatIf, doubts: &Caveats) -> Vec<Sentence> {
         said.push(Phrase::NothingMoves.with(&[]));
     }
     if result.setbacks.is_empty() && result.seconds > 0 {
-        said.push(ending(result, doubts));
+        said.push(ending(result, caveats));
     }
     said
 }

@@ -1,7 +1,7 @@
 //! A picture's frame: in a page only the `svg` element, in a file also the story and the legend.
 
 use crate::canvas::Canvas;
-use crate::svg::{Area, Colour, FACE, Font, Style, escaped, number};
+use crate::svg::{Area, Colour, FONT_FAMILY, Font, Style, escaped, number};
 use crate::{Caption, Drawing, Language, Options, Stop, Theme};
 
 const MARGIN: f64 = 16.0;
@@ -66,7 +66,7 @@ pub(crate) fn finish(picture: Picture, story: &Caption, options: &Options) -> Dr
     let language = if options.language == Language::En { "en" } else { "zh-Hans" };
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
-         role=\"img\" lang=\"{language}\" font-family=\"{FACE}\"{attributes}>\n{content}\n</svg>\n"
+         role=\"img\" lang=\"{language}\" font-family=\"{FONT_FAMILY}\"{attributes}>\n{content}\n</svg>\n"
     );
     Drawing { svg, stops: picture.stops, window: picture.window, whole: picture.whole, legend }
 }

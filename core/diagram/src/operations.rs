@@ -99,7 +99,7 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
         pen.text((0.0, y), ROW_FONT, Colour::Text, &ROW_FONT.cut(&case.words.row(client), left - 8.0));
     }
     if !band.is_empty() {
-        draw_plumb_lines(&mut pen, case, &scene, &plan);
+        draw_guide_lines(&mut pen, case, &scene, &plan);
         let area = Area::new(left, plan.bottom + 2.0, end - left, 28.0);
         pen.part("band", |pen| order::draw_band(pen, &band, &case.band_name(scene.key), area));
     }
@@ -158,7 +158,7 @@ fn draw_bars(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan, colours:
 }
 
 /// From each point down to the band; in a crowded picture only from those that change it.
-fn draw_plumb_lines(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
+fn draw_guide_lines(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
     for point in &plan.points {
         let bar = &scene.bars[point.bar];
         if plan.points.len() <= 24 || bars::changes(case.words.operation(bar.operation)) {

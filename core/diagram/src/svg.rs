@@ -11,7 +11,7 @@ mod style;
 mod builder;
 
 pub use area::Area;
-pub use builder::{FACE, SvgBuilder};
+pub use builder::{FONT_FAMILY, SvgBuilder};
 pub use colour::{Colour, ColourScheme};
 pub use element::{Element, escaped, number};
 pub use font::Font;

@@ -89,7 +89,7 @@ impl<'t> Checker<'t> {
         }
         let clocks = self.clocks(&self.causal_order, work)?;
         let mut arbitration = self.causal_order.clone();
-        self.put_rivals_first(0..clocks.len(), &clocks, &mut arbitration, work)?;
+        self.order_competing_writes(0..clocks.len(), &clocks, &mut arbitration, work)?;
         match meaning {
             Causal::Weak => Ok(()),
             Causal::Convergent => has_no_cycle(&arbitration, work),
@@ -100,14 +100,19 @@ impl<'t> Checker<'t> {
     fn memory(&self, session: &[usize], causal: &Clocks, work: &mut Work) -> Result<(), Stop> {
         work.spend(16 * causal.len())?;
         let (mut seen, mut widened) = (self.causal_order.clone(), None);
-        while self.put_rivals_first(session.iter().copied(), widened.as_ref().unwrap_or(causal), &mut seen, work)? {
+        while self.order_competing_writes(
+            session.iter().copied(),
+            widened.as_ref().unwrap_or(causal),
+            &mut seen,
+            work,
+        )? {
             widened = Some(self.clocks(&seen, work)?);
         }
         Ok(())
     }
 
     /// Adds an edge from each session's last rival to the write that is returned; true when one of them is news.
-    fn put_rivals_first(
+    fn order_competing_writes(
         &self,
         reads: impl Iterator<Item = usize>,
         clocks: &Clocks,

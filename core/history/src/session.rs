@@ -45,11 +45,11 @@ pub fn check(history: &History, order: &[usize], guarantees: &[Guarantee], mut w
     if let Some(write) = (0..rank.len()).find(|&write| traced.writes[write].is_some() && rank[write].is_none()) {
         return Err(history.operations[write].place.error("the store's order lacks a write: expected all of them"));
     }
-    let mut places = vec![(0, 0); rank.len()];
+    let mut positions = vec![(0, 0); rank.len()];
     for (number, session) in traced.sessions.iter().enumerate() {
-        session.iter().enumerate().for_each(|(place, &operation)| places[operation] = (number, place));
+        session.iter().enumerate().for_each(|(place, &operation)| positions[operation] = (number, place));
     }
-    let checker = Checker { traced: &traced, guarantees, rank, places };
+    let checker = Checker { traced: &traced, guarantees, rank, positions };
     Ok(Verdict::of(match traced.thin_air.clone().or_else(|| checker.reordered()) {
         Some(finding) => Ok(Some(finding)),
         None => checker.missed(&mut work),
@@ -62,7 +62,7 @@ struct Checker<'a> {
     /// The place of each write in the store's order.
     rank: Vec<Option<usize>>,
     /// The session of each operation, and its place there.
-    places: Vec<(usize, usize)>,
+    positions: Vec<(usize, usize)>,
 }
 
 /// A set of writes, as far as a read can tell.
@@ -75,7 +75,7 @@ struct Set {
 
 impl Checker<'_> {
     /// The writes that `operation` stands for: itself if `own` is guaranteed, and those that it read if `read` is.
-    fn brings(&self, operation: usize, [own, read]: [Guarantee; 2]) -> impl Iterator<Item = usize> {
+    fn implied_writes(&self, operation: usize, [own, read]: [Guarantee; 2]) -> impl Iterator<Item = usize> {
         let own = self.traced.writes[operation].filter(|_| self.guarantees.contains(&own)).map(|_| operation);
         let reads = if self.guarantees.contains(&read) { &self.traced.reads[operation][..] } else { &[] };
         own.into_iter().chain(reads.iter().filter_map(|(_, write)| *write))
@@ -91,7 +91,7 @@ impl Checker<'_> {
                 {
                     return Some(Finding::Reordered { earlier, later });
                 }
-                let brought = self.brings(later, [MonotonicWrites, WritesFollowReads]);
+                let brought = self.implied_writes(later, [MonotonicWrites, WritesFollowReads]);
                 last = brought.chain(last).max_by_key(|&write| self.rank[write]);
             }
         }
@@ -111,7 +111,7 @@ impl Checker<'_> {
                 if let Some(missed) = returned.iter().find_map(newer) {
                     return Ok(Some(Finding::Missed { read, missed }));
                 }
-                self.add(&mut past, self.brings(read, [ReadYourWrites, MonotonicReads]).collect(), work)?;
+                self.add(&mut past, self.implied_writes(read, [ReadYourWrites, MonotonicReads]).collect(), work)?;
             }
         }
         Ok(None)
@@ -124,13 +124,14 @@ impl Checker<'_> {
             if let Some(key) = self.traced.writes[write] {
                 set.latest[key] = set.latest[key].into_iter().chain([write]).max_by_key(|&write| self.rank[write]);
             }
-            let (session, place) = self.places[write];
+            let (session, place) = self.positions[write];
             if follows && set.followed[session] < place {
                 let earlier =
                     &self.traced.sessions[session][std::mem::replace(&mut set.followed[session], place)..place];
                 work.spend(earlier.len())?;
-                writes
-                    .extend(earlier.iter().flat_map(|&other| self.brings(other, [MonotonicWrites, WritesFollowReads])));
+                writes.extend(
+                    earlier.iter().flat_map(|&other| self.implied_writes(other, [MonotonicWrites, WritesFollowReads])),
+                );
             }
         }
         Ok(())

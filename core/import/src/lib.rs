@@ -235,7 +235,7 @@ pub fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
             let byte = text.as_bytes()[place];
             let message =
                 format!("a text was expected, and the byte here is 0x{byte:02x}: this looks like binary data");
-            let (line, column) = place_of(&text[..place]);
+            let (line, column) = line_and_column(&text[..place]);
             Err(ScenarioError { line, column, ..ScenarioError::whole(message) })
         }
         None if text.trim_start().starts_with("```") => Ok(Cow::Owned(unfenced(&text).into_owned())),
@@ -260,7 +260,7 @@ fn no_text(bytes: &[u8]) -> Option<&'static str> {
 }
 
 /// The line and the column of what follows `before`.
-fn place_of(before: &str) -> (u32, u32) {
+fn line_and_column(before: &str) -> (u32, u32) {
     let line = before.rsplit('\n').next().unwrap_or_default();
     (before.matches('\n').count() as u32 + 1, line.chars().count() as u32 + 1)
 }

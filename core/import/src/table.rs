@@ -40,6 +40,10 @@ pub(super) use survey::UNIX;
 #[doc(hidden)]
 pub use {chooser::Chooser, error::TableError, map::ColumnMap, sheet::records};
 
+/// The longest text that is taken as the export of a course system, in bytes.
+#[doc(hidden)]
+pub const EXPORT_MAX: usize = 4_000_000;
+
 /// What a table says.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Table {

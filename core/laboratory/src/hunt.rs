@@ -18,8 +18,8 @@ use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
 use switchyard_scenario::{Scenario, VERSION};
 
 /// So many seeds leave the parameters alone: about half a second of either kind.
-const WALKS_AS_GIVEN: u64 = 3_000;
-const WORLDS_AS_GIVEN: u64 = 128;
+const UNVARIED_WALKS: u64 = 3_000;
+const UNVARIED_WORLDS: u64 = 128;
 /// The mistake whose harm is a lack of progress, and the built-in that has the script and the condition for that.
 const STALLING: (&str, &str) = ("stale_ignored", "live-stuck-candidate");
 
@@ -58,8 +58,8 @@ impl<'a> Hunt<'a> {
 
     fn attempt(&self, seed: u64) -> Result<Option<Counterexample>, String> {
         let (given, as_given) = match self.target {
-            Target::Schedule(_, schedule) => (Some(&schedule.control), WALKS_AS_GIVEN),
-            Target::World(it) => (it.control.as_ref().filter(|_| it.is_replicated()), WORLDS_AS_GIVEN),
+            Target::Schedule(_, schedule) => (Some(&schedule.control), UNVARIED_WALKS),
+            Target::World(it) => (it.control.as_ref().filter(|_| it.is_replicated()), UNVARIED_WORLDS),
         };
         let mut rng = Rng::stream(seed, "parameters");
         match (self.target, given.filter(|_| seed >= as_given && self.named.is_some())) {

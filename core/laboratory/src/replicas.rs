@@ -183,16 +183,16 @@ impl Replicas {
                 self.happened = EventCategory::Crash.into();
                 self.start(*id);
             }
-            Step::Deliver(pick) => self.deliver(self.place_of(pick)?),
+            Step::Deliver(pick) => self.deliver(self.index_of(pick)?),
             Step::Exchange(pick) => {
                 let sent = self.sent;
-                self.deliver(self.place_of(pick)?);
+                self.deliver(self.index_of(pick)?);
                 // On a connection, what is ahead of the answer arrives with it.
                 let answers = if self.is_ordered() { 0..self.sent } else { sent..self.sent };
                 self.deliver_all(|it| (it.from, it.to) == (pick.to, pick.from) && answers.contains(&it.serial));
             }
             Step::Duplicate(pick) => {
-                let place = self.place_of(pick).filter(|_| !self.is_ordered())?;
+                let place = self.index_of(pick).filter(|_| !self.is_ordered())?;
                 self.send(pick.from, pick.to, Arc::clone(&self.network[place].message));
             }
             Step::Drop(from, to) => {
@@ -213,7 +213,7 @@ impl Replicas {
         self.params.abilities().ordered_links
     }
 
-    fn place_of(&self, pick: &Pick) -> Option<usize> {
+    fn index_of(&self, pick: &Pick) -> Option<usize> {
         let link = self.network.iter().enumerate().filter(|(_, it)| (it.from, it.to) == (pick.from, pick.to));
         let open = link.take(if self.is_ordered() { 1 } else { NETWORK_MAX });
         open.filter(|(_, it)| it.message.name().name() == pick.kind).nth(pick.older.into()).map(|(place, _)| place)

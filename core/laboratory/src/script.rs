@@ -26,7 +26,7 @@ use switchyard_world::world::World;
 /// Where a run of a search ends at the latest.
 const STEPS_MAX: u64 = 2_000_000;
 /// A metric takes a whole view of the world, so a sentence with one is tried after so many steps, and at the end.
-const FIGURE_EVERY: u64 = 128;
+const METRIC_INTERVAL: u64 = 128;
 /// Progress takes a look at every unfinished task, and is checked after so many steps, and at the end.
 const PROGRESS_EVERY: u64 = 4_096;
 /// Where storms end in a run that has no `until`.
@@ -214,7 +214,7 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
         let is_stalled = (ended || step % PROGRESS_EVERY == 0) && is_stalled(world, condition);
         let broken =
             is_stale.then_some(Guarantee::Linearizability).or(broken).or(is_stalled.then_some(Guarantee::Progress));
-        let is_due = !is_costly || ended || step % FIGURE_EVERY == 0;
+        let is_due = !is_costly || ended || step % METRIC_INTERVAL == 0;
         if condition.holds(broken, |sentence: &Predicate| is_due && sentence.holds(world, seen.happened)) {
             return Some(Hit { at: world.now(), broken });
         }

@@ -6,7 +6,8 @@ use std::io::{Cursor, Read as _};
 use zip::ZipArchive;
 
 const FILES_MAX: usize = 20_000;
-const BYTES_MAX: u64 = 500_000_000;
+/// The most bytes of an archive, packed and unpacked.
+pub const ARCHIVE_MAX: usize = 500_000_000;
 /// What programs leave beside a student's files.
 const LITTER: [&str; 5] = ["__MACOSX", "__pycache__", "node_modules", "Thumbs.db", "desktop.ini"];
 
@@ -23,7 +24,7 @@ impl Budget {
     pub fn take(&mut self, files: usize, bytes: u64) -> Result<()> {
         let (files, bytes) = (self.files + files, self.bytes.saturating_add(bytes));
         ensure!(files <= FILES_MAX, "it holds more than {FILES_MAX} files");
-        ensure!(bytes <= BYTES_MAX, "it unpacks to more than {} MB", BYTES_MAX / 1_000_000);
+        ensure!(bytes <= ARCHIVE_MAX as u64, "it unpacks to more than {} MB", ARCHIVE_MAX / 1_000_000);
         *self = Self { files, bytes };
         Ok(())
     }
@@ -62,6 +63,7 @@ pub fn unpack(path: &str, bytes: &[u8], budget: &mut Budget) -> Result<Vec<File>
 }
 
 pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut Budget) -> Result<Vec<File>> {
+    ensure!(bytes.len() <= ARCHIVE_MAX, "the archive has more than {} MB", ARCHIVE_MAX / 1_000_000);
     let mut archive = ZipArchive::new(Cursor::new(bytes)).context("the archive is damaged")?;
     let (mut listed, mut total) = (Vec::new(), 0_u64);
     // The directory is checked whole before anything is unpacked.

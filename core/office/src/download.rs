@@ -3,9 +3,10 @@
 //! Moodle and Canvas put the student into the name of a folder or file. In any other download each folder is a student, and so is
 //! each file that lies beside the folders.
 
-use super::File;
-use anyhow::Result;
+use super::{File, TEXT_MAX};
+use anyhow::{Result, ensure};
 use std::collections::BTreeMap;
+use std::path::Path;
 
 /// What one student handed in.
 pub struct Handin<'a> {
@@ -17,6 +18,19 @@ pub struct Handin<'a> {
     pub id: String,
     /// Not empty.
     pub files: Vec<&'a File>,
+}
+
+impl<'a> Handin<'a> {
+    /// A file, folder or archive that is one student's as a whole.
+    pub fn whole(path: &str, files: Vec<&'a File>) -> Self {
+        let name = Path::new(path).file_stem().unwrap_or_default().to_string_lossy().into_owned();
+        Self { path: path.to_owned(), name, id: String::new(), files }
+    }
+
+    /// True for a file that lies by itself, under a name that is no course system's.
+    pub fn is_loose(&self) -> bool {
+        self.id.is_empty() && self.files.iter().all(|file| file.path == self.path)
+    }
 }
 
 /// The students in the order of their paths.
@@ -62,7 +76,8 @@ fn canvas(part: &str) -> Option<(String, String)> {
     is_canvas.then(|| (words[0].to_owned(), words[1].to_owned()))
 }
 
-/// CSV with a row for each file: its student, and its text or why it has none.
+/// CSV with a row for each file: its student, and its text or why it has none. It is text because the class page shows it to
+/// the teacher, who can correct a name or a code before another program checks it.
 ///
 /// # Errors
 /// The texts are too long.
@@ -74,7 +89,7 @@ pub fn table(files: &[File]) -> Result<String> {
             let (text, error) =
                 file.text().map_or_else(|it| (String::new(), format!("{it:#}")), |it| (it, String::new()));
             writer.write_record([&name, &id, &text, &error])?;
-            anyhow::ensure!(writer.get_ref().len() <= super::TEXT_MAX, "the files have more than 4 MB of text");
+            ensure!(writer.get_ref().len() <= TEXT_MAX, "the files have more than {} MB of text", TEXT_MAX / 1_000_000);
         }
     }
     Ok(String::from_utf8(writer.into_inner()?)?)

@@ -10,11 +10,9 @@ mod workbook;
 use anyhow::{Result, ensure};
 use switchyard_import::decoded;
 
-pub use archive::{Budget, is_archive, unpack};
+pub use archive::{ARCHIVE_MAX, Budget, is_archive, unpack};
 pub use download::{Handin, by_student, table};
-
-/// The longest text, in bytes.
-pub const TEXT_MAX: usize = 4_000_000;
+pub use switchyard_import::table::EXPORT_MAX as TEXT_MAX;
 
 /// A file in memory.
 #[derive(Clone)]

@@ -14,14 +14,14 @@ use crate::markup::Lang;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::short;
+use switchyard_import::table::EXPORT_MAX;
 use switchyard_session::exercise::{self, Assignment, Refused, Replayed, name_in, puzzle};
 
 pub(crate) use export::is_header;
 #[doc(hidden)]
-pub use {export::Attempt, export::attempts, pasted::codes, student::Roll, student::Student};
+pub use {export::Attempt, export::attempts, pasted::INVISIBLE, pasted::codes, student::Roll, student::Student};
 
-/// The longest text, in bytes, and the most entries in it.
-const TEXT_MAX: usize = 4_000_000;
+/// The most entries of a text.
 const ENTRIES_MAX: usize = 10_000;
 
 /// The codes of a class, checked.
@@ -98,13 +98,13 @@ impl Class {
     /// The text is too long, or holds no code.
     pub fn new(text: &str, own: &[Assignment], lang: Lang) -> Result<Self, String> {
         let too_long = || {
-            let megabytes = TEXT_MAX / 1_000_000;
+            let megabytes = EXPORT_MAX / 1_000_000;
             lang.pick(
                 format!("expected at most {ENTRIES_MAX} entries and {megabytes} MB"),
                 format!("最多 {ENTRIES_MAX} 条、{megabytes} MB"),
             )
         };
-        if text.len() > TEXT_MAX {
+        if text.len() > EXPORT_MAX {
             return Err(too_long());
         }
         let mut roll = Roll::default();
@@ -151,7 +151,11 @@ impl Class {
                 student,
             });
         }
-        mark_identical(&mut entries);
+        // A puzzle has a handful of solutions, so its codes are equal in any class.
+        let codes: Vec<_> = entries.iter().map(|it| if is_of_a_puzzle(&it.code) { "" } else { &it.code }).collect();
+        for (group, entry) in identical_groups(&codes).into_iter().zip(&mut entries) {
+            entry.identical = group;
+        }
         Ok(Self { lang, entries })
     }
 
@@ -216,15 +220,14 @@ fn is_of_a_puzzle(code: &str) -> bool {
     name_in(code).and_then(puzzle::solutions).is_some()
 }
 
-/// Numbers the codes that several students have, in the order in which each is first repeated. A puzzle has a handful of
-/// solutions, so its codes are equal in any class.
-fn mark_identical(entries: &mut [ClassEntry]) {
-    let (mut firsts, mut groups) = (BTreeMap::new(), 0);
-    for place in 0..entries.len() {
-        let first = *firsts.entry(entries[place].code.clone()).or_insert(place);
-        if first != place && !entries[place].code.is_empty() && !is_of_a_puzzle(&entries[place].code) {
-            groups += usize::from(entries[first].identical.is_none());
-            entries[place].identical = Some(*entries[first].identical.get_or_insert(groups));
-        }
+/// For each text that others are equal to, the number of their group: from 1, in the order in which each is first repeated. An
+/// empty text is in no group.
+#[doc(hidden)]
+pub fn identical_groups(texts: &[&str]) -> Vec<Option<usize>> {
+    let (mut seen, mut groups) = (BTreeSet::new(), BTreeMap::new());
+    for repeated in texts.iter().filter(|text| !text.is_empty() && !seen.insert(**text)) {
+        let next = groups.len() + 1;
+        groups.entry(repeated).or_insert(next);
     }
+    texts.iter().map(|text| groups.get(text).copied()).collect()
 }

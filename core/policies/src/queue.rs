@@ -181,7 +181,7 @@ pub struct Cluster<'a> {
 /// `peek(now)` showed. A queue that is not empty may show nothing, when nothing should run yet.
 pub trait QueueDiscipline: Send {
     /// Takes `item` in.
-    fn enqueue(&mut self, now: Time, item: Item, entrance: EnqueueReason);
+    fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason);
 
     /// The task that would run next.
     fn peek(&mut self, now: Time) -> Option<&Item>;

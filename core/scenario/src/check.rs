@@ -287,7 +287,7 @@ impl Scenario {
     fn check_expectations(&self) -> Checked {
         for (name, bounds) in &self.expect {
             let fault = |message: String| Err(Problem::new("", message).within(name).within("expect"));
-            if let Err(message) = self.knows_figure(name) {
+            if let Err(message) = self.has_metric(name) {
                 // One word is a figure or nothing; more are a sentence.
                 match ExpectationTarget::parse(name).and_then(|subject| subject.check(&self.names())) {
                     Err(mistake) if name.trim().contains(' ') => return fault(mistake.to_string()),

@@ -140,7 +140,7 @@ const SERVICE: &[&str] = &[
 
 impl Scenario {
     /// Whether a run of this scenario has a figure called `name`.
-    pub(crate) fn knows_figure(&self, name: &str) -> Result<(), String> {
+    pub(crate) fn has_metric(&self, name: &str) -> Result<(), String> {
         let parts: Vec<_> = name.split('.').collect();
         match parts[..] {
             ["all", ref rest @ ..] => summary(rest),

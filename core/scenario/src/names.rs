@@ -35,7 +35,7 @@ impl Scenario {
             }
         }
         let tasks = self.workload.iter().flat_map(|source| &source.tasks).filter_map(|task| task.name.clone());
-        let figures: MetricValidator = Box::new(|name| self.knows_figure(name));
+        let figures: MetricValidator = Box::new(|name| self.has_metric(name));
         Names { workers, control, tasks: tasks.collect(), figures: Some(figures) }
     }
 }

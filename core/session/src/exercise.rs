@@ -159,13 +159,15 @@ pub fn exercise(key: &str) -> Option<Exercise> {
 
 /// The exercise that this scenario belongs to, in its latest version that has it.
 pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
-    let present = EXERCISES.iter().filter_map(|(key, _)| exercise(key));
-    present.chain(released::all()).find_map(|mut exercise| {
-        let seed = std::mem::replace(&mut exercise.scenario.seed, scenario.seed);
-        let is_students =
-            || released::version(exercise.key, exercise.version).is_some_and(|it| it.1.contains(&scenario.seed));
-        (exercise.scenario.runs_like(scenario) && (seed == scenario.seed || is_students())).then_some(exercise)
-    })
+    released::present().chain(released::all()).find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
+}
+
+/// The rules for a run of `scenario`, if that is the exercise's with its own seed or a student's.
+fn for_run(mut exercise: Exercise, student_seeds: &[u64], scenario: &Scenario) -> Option<Exercise> {
+    if student_seeds.contains(&scenario.seed) {
+        exercise.scenario.seed = scenario.seed;
+    }
+    exercise.scenario.runs_like(scenario).then_some(exercise)
 }
 
 /// Reads an exercise.

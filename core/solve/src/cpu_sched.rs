@@ -2,7 +2,7 @@
 
 mod bounds;
 mod chart;
-mod figures;
+mod metrics;
 mod periodic;
 mod timeshare;
 mod weights;
@@ -13,7 +13,7 @@ use super::json_input::{JsonInput, short};
 use super::setting;
 use bounds::check_bounds;
 use chart::{Chart, Kind};
-use figures::{AnswerFormat, answer};
+use metrics::{AnswerFormat, answer};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::order::Sort as _;
@@ -117,10 +117,10 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         _ => Kind::Plain,
     };
     run(case, scenario, context_switch, &mut chart)?;
-    let telling = AnswerFormat { weighted: policy.key() == "wspt", levels, scale: scale as f64 };
+    let format = AnswerFormat { weighted: policy.key() == "wspt", levels, scale: scale as f64 };
     Ok(match policy.key() {
         "lottery" => timeshare::lottery_answer(&jobs, &order, &chart),
-        _ => answer(&jobs, &order, &chart, telling),
+        _ => answer(&jobs, &order, &chart, format),
     })
 }
 

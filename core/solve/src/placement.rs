@@ -23,7 +23,7 @@ use super::answer::Answer;
 use super::json_input::JsonInput;
 
 /// The most items, jobs, tasks or services of a case.
-const THINGS_MAX: usize = 1_000;
+const ITEMS_MAX: usize = 1_000;
 
 /// The most resources, agents, machines or nodes of a case.
 const PLACES_MAX: usize = 1_000;

@@ -24,7 +24,7 @@ pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
         let end = [source.end, scenario.until].into_iter().flatten().min();
         let seconds = end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start.0) as f64 / 1e6);
         let tasks = (arrivals.mean_rate() * seconds).min(source.limit.unwrap_or(u64::MAX) as f64);
-        if tasks < 4.0 * most_waiting() as f64 {
+        if tasks < 4.0 * waiting_max() as f64 {
             continue;
         }
         let alone = Scenario { nodes: scenario.nodes.clone(), workload: vec![source.clone()], ..Scenario::default() };
@@ -32,21 +32,21 @@ pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
         ensure!(
             load < OVERLOAD,
             "workload.{place}: about {tasks:.0} tasks arrive, {load:.0} times as fast as they can end, and at most {} may wait: {}",
-            most_waiting(),
+            waiting_max(),
             remedy()
         );
     }
     Ok(())
 }
 
-fn most_waiting() -> u64 {
+fn waiting_max() -> u64 {
     memory::limit().0 / WAITING_TASK + memory::listed_tasks()
 }
 
 /// Refuses a run whose tasks pile up: in half the time that the allocator would need, at the same moment on every host, and with the
 /// cause.
 pub fn check(world: &World) -> anyhow::Result<()> {
-    let (tally, most) = (world.tally(), most_waiting());
+    let (tally, most) = (world.tally(), waiting_max());
     ensure!(
         tally.submitting + tally.waiting <= most,
         "at {} more than {most} tasks wait, since they arrive faster than they end: {}",

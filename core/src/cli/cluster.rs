@@ -98,7 +98,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     let evicts = matches!(options.question, None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack));
     snapshot.notes().iter().filter(|note| evicts || note.phrase != Phrase::NoBudgets).for_each(output::note);
     let format = options.format;
-    let what_if = |change| snapshot.what_if(&change).map(|it| (format.write(&it, tables::what_if), ends_well(&it)));
+    let what_if = |change| snapshot.what_if(&change).map(|it| (format.write(&it, tables::what_if), is_success(&it)));
     let (text, is_yes) = match &options.question {
         None => (format.write(&snapshot.overview(), tables::overview), true),
         Some(Question::Why { pod: Some(pod) }) => {
@@ -111,7 +111,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
                 .iter()
                 .map(|group| snapshot.why(&group.pod))
                 .collect::<Result<Vec<_>, _>>()?;
-            (format.write(&all[..], tables::all_whys), all.iter().all(runs))
+            (format.write(&all[..], tables::all_explanations), all.iter().all(runs))
         }
         Some(Question::Drain(Nodes { nodes })) => what_if(Change::Drain(nodes.join(",")))?,
         Some(Question::Lose(Nodes { nodes })) => what_if(Change::Lose(nodes.join(",")))?,
@@ -137,7 +137,7 @@ fn runs(why: &Explanation) -> bool {
     why.schedulable && !why.cause.is_unchecked()
 }
 
-fn ends_well(result: &WhatIf) -> bool {
+fn is_success(result: &WhatIf) -> bool {
     result.setbacks.is_empty() && !result.summary.iter().any(Sentence::is_unchecked)
 }
 

@@ -75,7 +75,7 @@ trait Grader: Sync {
     fn tests(&self) -> Vec<String>;
 
     /// True for a file that is graded in place of those beside it.
-    fn is_meant(&self, file: &File) -> bool {
+    fn is_submission(&self, file: &File) -> bool {
         submissions::text(file).is_ok_and(|text| self.is_answer(&text))
     }
 
@@ -166,10 +166,11 @@ fn grade_all(grader: &dyn Grader, submissions: &[Submission], roll: &Roll) -> Ve
 
 /// The best of a student's attempts. One that could not be read might have been better than none at all.
 fn best(grader: &dyn Grader, Submission { student, files, .. }: &Submission, roll: &Roll) -> Result<Work> {
-    let has_meant = files.iter().any(|file| grader.is_meant(file));
-    let attempts = files.iter().rev().filter(|file| !has_meant || grader.is_meant(file)).take(ATTEMPTS_MAX);
+    let (submitted, others): (Vec<_>, _) =
+        files.iter().partition(|file| files.len() == 1 || grader.is_submission(file));
+    let attempts = if submitted.is_empty() { others } else { submitted };
     let (mut best, mut unread) = (None::<Work>, None);
-    for file in attempts {
+    for file in attempts.into_iter().rev().take(ATTEMPTS_MAX) {
         match grader.grade(&Attempt { file, beside: files, is_anothers: &|id| roll.is_anothers(*student, id) }) {
             Ok(work) if work.has_passed() => return Ok(work),
             Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),

@@ -4,7 +4,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::{self, IsTerminal as _};
 
 /// What is over sooner shows no bar.
-const MOMENT_MS: u128 = 400;
+const DELAY_MS: u128 = 400;
 
 /// A bar that ends at `length`.
 pub fn bar(length: u64) -> ProgressBar {
@@ -18,7 +18,7 @@ pub fn spinner() -> ProgressBar {
 
 /// Moves the bar, once it is time to show one.
 pub fn show(bar: &ProgressBar, position: u64, message: impl FnOnce() -> String) {
-    if !bar.is_hidden() && bar.elapsed().as_millis() > MOMENT_MS {
+    if !bar.is_hidden() && bar.elapsed().as_millis() > DELAY_MS {
         bar.set_message(message());
         bar.set_position(position);
     }

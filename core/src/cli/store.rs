@@ -17,7 +17,7 @@ use std::time::Duration;
 use switchyard::export::database::{APPLICATION, MIGRATIONS, Table};
 
 /// How long a writer waits for another.
-const PATIENCE: Duration = Duration::from_secs(60);
+const BUSY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Opens a database to be written, and makes it if there is none.
 pub fn create(file: &Path) -> Result<Connection> {
@@ -58,7 +58,7 @@ fn connect(file: &Path, flags: OpenFlags) -> Result<Connection> {
     let flags = flags | OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     // An absolute path is never one of SQLite's special names, such as `:memory:`.
     let db = Connection::open_with_flags(std::path::absolute(file)?, flags)?;
-    db.busy_timeout(PATIENCE)?;
+    db.busy_timeout(BUSY_TIMEOUT)?;
     // A check of the run's number for each row is a search for each row.
     db.execute_batch("PRAGMA foreign_keys = OFF; PRAGMA synchronous = NORMAL")?;
     Ok(db)
@@ -88,7 +88,7 @@ fn immutable(file: &Path) -> Result<Connection> {
 /// SQLite does not wait for the lock that this takes, and runs that start together all ask for it.
 fn use_log(db: &Connection) -> Result<()> {
     const PAUSE: Duration = Duration::from_millis(20);
-    for _ in 0..PATIENCE.as_millis() / PAUSE.as_millis() {
+    for _ in 0..BUSY_TIMEOUT.as_millis() / PAUSE.as_millis() {
         match db.pragma_update(None, "journal_mode", "WAL") {
             Err(error) if error.sqlite_error_code() == Some(ErrorCode::DatabaseBusy) => std::thread::sleep(PAUSE),
             done => return Ok(done?),

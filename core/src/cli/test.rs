@@ -66,7 +66,7 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
         Bench { program, clock: options.clock, copies_logs: options.log_stderr, progress: Some(Progress::start()) };
     let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
     let (mut session, mut first) = (Session { options, bench, rules, console: String::new() }, Some(folder));
-    options.stray_flag().into_iter().for_each(|note| session.say(&format!("note: {note}")));
+    options.misplaced_flag().into_iter().for_each(|note| session.say(&format!("note: {note}")));
     for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |it| (it, offset))) {
         let folder = first.take().map_or_else(create, Ok)?;
         let seed = options.seed.wrapping_add(offset);

@@ -142,7 +142,7 @@ impl Ledger {
                         self.shards.vacate(node);
                     }
                 }
-                self.forget_strays(node, outcome)
+                self.forget_orphans(node, outcome)
             }
             Command::NodeDown { node, .. } => {
                 let outcome = self.node_change(node, |record| {
@@ -153,7 +153,7 @@ impl Ledger {
                 if let Outcome::Applied { .. } = outcome {
                     self.containers.lose(node, true);
                 }
-                self.forget_strays(node, outcome)
+                self.forget_orphans(node, outcome)
             }
             Command::NodeUp { node } => {
                 let outcome = self.node_change(node, |record| {
@@ -322,7 +322,7 @@ impl Ledger {
     }
 
     /// A node begins anew: it came back empty, or it is declared dead again.
-    fn forget_strays(&mut self, node: NodeId, outcome: Outcome) -> Outcome {
+    fn forget_orphans(&mut self, node: NodeId, outcome: Outcome) -> Outcome {
         if let Outcome::Applied { .. } = outcome {
             self.strays.retain(|stray| stray.0 != node);
         }

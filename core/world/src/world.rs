@@ -120,7 +120,7 @@ pub struct World {
     steps: u64,
     pending: EventQueue<Timer>,
     /// How many of `pending` go on for ever by themselves: heartbeats and watching for them.
-    housekeeping: usize,
+    periodic_timers: usize,
     /// True while the caller may give inputs beyond the script: the world does not fall quiet then.
     expects_input: bool,
     /// True when it would have fallen quiet, had no further input been expected.
@@ -216,7 +216,7 @@ impl World {
     pub fn unfence(&mut self) {
         self.controls.iter_mut().for_each(|control| control.ledger.unfence());
         if let Some(plane) = &mut self.plane {
-            plane.books.unfence();
+            plane.ledgers.unfence();
             Arc::make_mut(&mut plane.initial).unfence();
         }
     }
@@ -229,7 +229,7 @@ impl World {
             next: Seq(0),
             steps: 0,
             pending: EventQueue::default(),
-            housekeeping: 0,
+            periodic_timers: 0,
             expects_input: false,
             skipped_quiescence: false,
             script: Vec::new(),
@@ -309,7 +309,7 @@ impl World {
         }
         let scripted = self.script.len();
         if let Some(setup) = Arc::get_mut(&mut self.setup) {
-            setup.scripted = scripted;
+            setup.script_steps = scripted;
         }
     }
 
@@ -350,7 +350,7 @@ impl World {
 
     /// How many inputs were let happen by [`World::schedule`] beyond those of the scenario's script.
     pub fn scheduled(&self) -> usize {
-        self.script.len() - self.setup.scripted
+        self.script.len() - self.setup.script_steps
     }
 
     /// Says whether an input is to come that was not let happen yet. A run that is given its inputs one by one is then the
@@ -371,11 +371,11 @@ impl World {
         const ENTRY: usize = 96;
         let logs =
             self.controls.iter().filter_map(|control| control.replica.as_deref()).map(control::node::Replica::entries);
-        let books = (1 + self.controls.len()) * self.tasks.len().min(crate::ledger::RETAINED) * 64;
+        let ledgers = (1 + self.controls.len()) * self.tasks.len().min(crate::ledger::RETAINED) * 64;
         200_000
             + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>() * WORKER
             + self.tasks.len() * size_of::<clients::source::Task>()
-            + books
+            + ledgers
             + self.resilience.as_ref().map_or(0, |state| state.weight(self.workers.len()))
             + self.batch.as_deref().map_or(0, batch::Batch::weight)
             + logs.sum::<usize>() * ENTRY
@@ -506,7 +506,7 @@ impl World {
     /// True when only heartbeats are left and no failure is waiting to be detected. Control nodes never rest.
     #[inline]
     fn is_quiescent(&self) -> bool {
-        self.pending.len() == self.housekeeping && (self.housekeeping == 0 || self.detector_is_accurate())
+        self.pending.len() == self.periodic_timers && (self.periodic_timers == 0 || self.detector_is_accurate())
     }
 
     /// Whether an input would be taken now.

@@ -15,5 +15,5 @@ pub use document::{Resizing, document, element, error_message, focus_first, root
 pub use save::{copy, download};
 pub use site::{encode_clip, hand_over, search};
 pub use storage::{forget, store, stored};
-pub use theme::{is_dark, matches_media, motion_is_unwelcome};
+pub use theme::{is_dark, matches_media, prefers_reduced_motion};
 pub use worker::Worker;

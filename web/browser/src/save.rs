@@ -2,6 +2,7 @@
 
 use crate::{document, window};
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, HtmlAnchorElement, Url};
 
 /// Lets the browser save a blob under a name, where it saves files.
@@ -17,11 +18,15 @@ pub fn download(blob: &Blob, name: &str) -> Result<(), JsValue> {
     Url::revoke_object_url(&address)
 }
 
-/// Puts `text` on the clipboard; `None` where the browser has none for this page, as on an address without https.
-pub fn copy(text: &str) -> Option<js_sys::Promise> {
-    let clipboard = window()?.navigator().clipboard();
-    if clipboard.is_undefined() {
-        return None;
+/// Puts `text` on the clipboard at once, while the click still counts, and tells later whether the browser took it. A page
+/// without https has no clipboard.
+pub fn copy(text: &str) -> impl Future<Output = bool> + use<> {
+    let clipboard = window().map(|window| window.navigator().clipboard()).filter(|it| !it.is_undefined());
+    let written = clipboard.map(|clipboard| JsFuture::from(clipboard.write_text(text)));
+    async move {
+        match written {
+            Some(written) => written.await.is_ok(),
+            None => false,
+        }
     }
-    Some(clipboard.write_text(text))
 }

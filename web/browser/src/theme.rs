@@ -8,7 +8,7 @@ pub fn is_dark() -> bool {
 }
 
 /// True when the system asks for little motion.
-pub fn motion_is_unwelcome() -> bool {
+pub fn prefers_reduced_motion() -> bool {
     matches_media("(prefers-reduced-motion: reduce)")
 }
 

@@ -11,7 +11,7 @@ use crate::{bind::Bound, minify::stripped, playground::Written};
 /// The folder below the site.
 pub const FOLDER: &str = "lab/";
 /// The page.
-pub const DOOR: &str = "lab/index.html";
+pub const ENTRY_PAGE: &str = "lab/index.html";
 /// What the files of the page's program are called, followed by a hash.
 pub const PAGE: &str = "page-";
 /// The style sheets in `static/`, which become one.
@@ -39,13 +39,13 @@ pub fn write(root: &Path, site: &Path, page: &Bound, engine: &Written) -> Result
     page.write(&folder, &name)?;
     fs::write(folder.join(format!("{name}_start.js")), START.replace("NAME", &name))?;
     let styles: String = STYLES.into_iter().map(read).collect::<Result<_>>()?;
-    let html = read(DOOR)?
+    let html = read(ENTRY_PAGE)?
         .replace("[[styles]]", &put("lab", "css", &stripped(&styles))?)
         .replace("[[boot]]", &put("boot", "js", &read("lab/boot.js")?)?)
         .replace("[[page]]", &name)
         .replace("[[worker]]", &engine.name)
         .replace("[[bytes]]", &engine.bytes.to_string());
-    Ok(fs::write(site.join(DOOR), html)?)
+    Ok(fs::write(site.join(ENTRY_PAGE), html)?)
 }
 
 #[cfg(test)]
@@ -57,7 +57,7 @@ mod tests {
         let site = std::env::temp_dir().join(format!("switchyard-lab-{}", std::process::id()));
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
         write(root, &site, &Bound::default(), &Written { name: "engine".to_owned(), bytes: 7 })?;
-        let page = fs::read_to_string(site.join(DOOR))?;
+        let page = fs::read_to_string(site.join(ENTRY_PAGE))?;
         assert!(page.contains("\"../engine_loader.js\""));
         let named: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();
         assert!(named.len() == 3 && named.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{named:?}");

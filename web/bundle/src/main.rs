@@ -45,7 +45,7 @@ fn main() -> Result<()> {
             write_programs(root, &site, profile)?;
             single::write(&site, profile)?;
             offline::write(root, &site)?;
-            if profile == Profile::Release { tells_no_paths(root, &site) } else { Ok(()) }
+            if profile == Profile::Release { check_no_local_paths(root, &site) } else { Ok(()) }
         }
         Part::Module => module::write(root, &site, profile),
         Part::Sizes => {
@@ -67,7 +67,7 @@ fn write_programs(root: &Path, site: &Path, profile: Profile) -> Result<()> {
 }
 
 /// Fails when a file tells where on this machine it was built.
-fn tells_no_paths(root: &Path, site: &Path) -> Result<()> {
+fn check_no_local_paths(root: &Path, site: &Path) -> Result<()> {
     let folders = renamed(root)?;
     for file in files(site)? {
         let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;

@@ -33,7 +33,7 @@ const WORKER: &str = "sw.js";
 /// The worker's lists alone, from which SCORM packages are made: some hosts, `cargo xtask serve` among them, have no worker.
 const LISTS: &str = "files.txt";
 /// The pages that start the program.
-const DOORS: [&str; 2] = ["play/index.html", "embed/index.html"];
+const ENTRY_PAGES: [&str; 2] = ["play/index.html", "embed/index.html"];
 /// What the files of the program are called first of all.
 const PROGRAM: &str = "switchyard-";
 /// Where the books are.
@@ -136,22 +136,22 @@ fn installable(name: &str, page: &str) -> Result<String> {
 
 /// The lists that the worker begins with.
 fn lists(files: &[(String, Vec<u8>)]) -> Result<String> {
-    let door = files.iter().find(|(name, _)| name == DOORS[0]).context("there is a playground")?;
+    let door = files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
     let door = String::from_utf8_lossy(&door.1);
     // What the playground names at the top of the site and no other page does.
     let others: Vec<_> =
-        files.iter().filter(|(name, _)| name.ends_with(".html") && !DOORS.contains(&&**name)).collect();
+        files.iter().filter(|(name, _)| name.ends_with(".html") && !ENTRY_PAGES.contains(&&**name)).collect();
     let named = |name: &str| {
         let by_others = || others.iter().any(|(_, page)| String::from_utf8_lossy(page).contains(name));
         !name.contains('/') && !name.ends_with(".html") && door.contains(name) && !by_others()
     };
     let group = |name: &str| match name {
-        _ if DOORS.contains(&name) => "doors",
+        _ if ENTRY_PAGES.contains(&name) => "doors",
         _ if name.ends_with(SCRIPT) => "script",
         _ if name.starts_with(Program::Engine.package()) => "engine",
         TEMPLATE => "single",
         _ if RARE.iter().any(|folder| name.starts_with(folder)) => "rare",
-        lab::DOOR => "labDoor",
+        lab::ENTRY_PAGE => "labDoor",
         _ if sizes::MODULE_FILES.contains(&name) => "module",
         _ if name.starts_with(lab::FOLDER) => "lab",
         _ if name.starts_with(PROGRAM) || named(name) => "program",

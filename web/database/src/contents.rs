@@ -165,13 +165,13 @@ fn runs(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Run>, Dam
             scenario: String::new(),
         })
     })?;
-    belonging(reader, "documents", &mut runs, |run, row| {
+    for_each_row_of(reader, "documents", &mut runs, |run, row| {
         if text(row, 1)? == "scenario" {
             text(row, 2)?.clone_into(&mut run.scenario);
         }
         Ok(())
     })?;
-    belonging(reader, "claims", &mut runs, |run, row| {
+    for_each_row_of(reader, "claims", &mut runs, |run, row| {
         run.claims.push((text(row, 1)?.to_owned(), count(row, 5)? > 0));
         Ok(())
     })?;
@@ -193,12 +193,12 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         Ok(Stored { design: text(row, 2)?.to_owned(), scenario: text(row, 3)?.to_owned(), ..Stored::default() })
     };
     let mut sweeps = latest(reader, "sweeps", unlisted, design)?;
-    belonging(reader, "trial_rows", &mut sweeps, |sweep, row| {
+    for_each_row_of(reader, "trial_rows", &mut sweeps, |sweep, row| {
         sweep.trials += 1;
         sweep.unmet += usize::from(text(row, 5).is_ok());
         Ok(())
     })?;
-    belonging(reader, "estimates", &mut sweeps, |sweep, row| {
+    for_each_row_of(reader, "estimates", &mut sweeps, |sweep, row| {
         let (setting, against) = (text(row, 2)?.to_owned(), text(row, 7)?.to_owned());
         let (estimate, difference) = (estimate(row, 4)?, estimate(row, 8)?);
         let read = Row { setting, seeds: count(row, 3)?, estimate, against, difference, wins: count(row, 11)? > 0 };
@@ -206,7 +206,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         Ok(())
     })?;
     if reader.root("shortfalls")?.is_some() {
-        belonging(reader, "shortfalls", &mut sweeps, |sweep, row| {
+        for_each_row_of(reader, "shortfalls", &mut sweeps, |sweep, row| {
             sweep.shortfalls.insert(text(row, 1)?.to_owned(), number(row, 2)?.ok_or(Damaged)?);
             Ok(())
         })?;
@@ -246,7 +246,7 @@ fn latest<T>(
 }
 
 /// Visits the rows of a table whose first column is the number of one of `owners`.
-fn belonging<T>(
+fn for_each_row_of<T>(
     reader: &Reader,
     table: &str,
     owners: &mut BTreeMap<i64, T>,

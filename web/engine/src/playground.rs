@@ -15,7 +15,7 @@ use wasm_bindgen_futures::spawn_local;
 /// Steps between two looks at the clock.
 const STEPS: u64 = 20_000;
 /// How often the worker tells how far it is, in milliseconds.
-const TELL_EVERY_MS: f64 = 80.0;
+const PROGRESS_INTERVAL_MS: f64 = 80.0;
 
 /// Takes jobs and does them.
 pub fn serve() {
@@ -74,7 +74,7 @@ fn sweep(config: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -
     let mut told = js_sys::Date::now();
     while !sweep.advance(STEPS).map_err(|refused| refused.to_string())? {
         let now = js_sys::Date::now();
-        if now - told > TELL_EVERY_MS {
+        if now - told > PROGRESS_INTERVAL_MS {
             told = now;
             tell(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));
         }

@@ -148,15 +148,15 @@ impl Component for Lab {
                 // An edited history is checked against the same model.
                 let consistency = self.requested.query.consistency.clone().filter(|_| origin == Origin::Editor);
                 let query = Query { consistency, ..Query::default() };
-                self.request_look(cx, ViewSettings { source, origin, query, window: None });
+                self.request_view(cx, ViewSettings { source, origin, query, window: None });
             }
             Message::OpenFile(file) => cx.link().send_future_batch(open(file, self.language, self.embedded)),
             Message::Unreadable(error) => self.error = Some((Origin::Chooser, error)),
-            Message::Navigated => self.request_look(cx, addressed()),
+            Message::Navigated => self.request_view(cx, addressed()),
             Message::Choose(query) => {
-                self.request_look(cx, ViewSettings { query, window: None, ..self.requested.clone() })
+                self.request_view(cx, ViewSettings { query, window: None, ..self.requested.clone() })
             }
-            Message::Window(window) => self.request_look(cx, ViewSettings { window, ..self.requested.clone() }),
+            Message::Window(window) => self.request_view(cx, ViewSettings { window, ..self.requested.clone() }),
             Message::Condition((condition, typed)) => {
                 if let Some(searched) = &mut self.searched {
                     (searched.condition, searched.typed) = (condition, typed);
@@ -206,7 +206,7 @@ impl Component for Lab {
 }
 
 impl Lab {
-    fn request_look(&mut self, cx: &Context<Self>, look: ViewSettings) {
+    fn request_view(&mut self, cx: &Context<Self>, look: ViewSettings) {
         self.requested = look;
         self.error = None;
         self.ask(cx);

@@ -1,12 +1,11 @@
 //! The browser's interfaces: those of [`switchyard_browser`], and those that only the laboratory needs.
 
-pub use switchyard_browser::{Resizing, document, element, error_message, focus_first};
+pub use switchyard_browser::{Resizing, copy, document, element, error_message, focus_first};
 
 use js_sys::{Array, JsString};
 use switchyard_browser::{download, root, store};
 use switchyard_diagram::Language;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, Window};
 
 /// The page's window.
@@ -83,10 +82,4 @@ pub fn fragment() -> JsString {
 /// Lets the browser save a text as a file.
 pub fn save(text: &JsString, name: &str) -> Result<(), JsValue> {
     download(&Blob::new_with_str_sequence(&Array::of1(text))?, name)
-}
-
-/// Puts a text on the clipboard; false where the browser has none for this page.
-pub async fn copy(text: &str) -> bool {
-    let Some(written) = switchyard_browser::copy(text) else { return false };
-    JsFuture::from(written).await.is_ok()
 }

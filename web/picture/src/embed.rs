@@ -1,10 +1,10 @@
 //! The playground embedded in another page: its URL parameters, and its exchange with the host page.
 //!
 //! The address of `embed/` carries what is wanted as parameters, in its query or, where they are long or not for the
-//! server's eyes, after its `#`. The host page sends commands and receives events ([`talk`]). Both are untrusted
+//! server's eyes, after its `#`. The host page sends commands and receives events ([`host_messages`]). Both are untrusted
 //! input: they choose among what a visitor could do anyway, within bounds, and nothing of them becomes markup.
 
-pub mod talk;
+pub mod host_messages;
 pub mod snippet;
 pub mod offline;
 

@@ -4,7 +4,7 @@
 //! already has does nothing.
 
 use crate::cue::Cues;
-use crate::race::LaneMoment;
+use crate::race::LaneState;
 use crate::speed::Speed;
 use crate::text::{Lang, class_name};
 use crate::timeline::Timeline;
@@ -83,7 +83,7 @@ pub struct Moment {
     /// Density and marks for the scrubber.
     pub timeline: Timeline,
     /// The lanes of a race at a moment that all of them have reached, while there is a race.
-    pub lanes: Option<Rc<[LaneMoment]>>,
+    pub lanes: Option<Rc<[LaneState]>>,
     /// The same moment under each protocol that the scenario compares.
     pub protocols: Vec<Frame>,
     /// The cues of the run, while it is presented.

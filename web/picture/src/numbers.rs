@@ -77,7 +77,7 @@ pub fn short(value: f64, digits: u32) -> String {
 }
 
 /// The number of a script, from a score or a key: with 3 decimals, or with all 6 below 1.
-pub fn scripted(score: i64) -> String {
+pub fn script_number(score: i64) -> String {
     match switchyard::script::number(score) {
         number if number.abs() < 1e12 => short(number, if number.abs() < 1.0 { 6 } else { 3 }),
         number => if number < 0.0 { "−∞" } else { "∞" }.to_owned(),

@@ -52,7 +52,7 @@ pub struct Player {
     behind: bool,
     timeline: Timeline,
     /// True when time was stopped because a promise was broken.
-    alarmed: bool,
+    stopped_at_violation: bool,
     /// The lanes of a race, while there is one.
     lanes: Option<Lanes>,
     protocols: Option<Protocols>,
@@ -65,7 +65,7 @@ pub struct Player {
     cues: Option<Cues>,
     goal: Option<Time>,
     /// The moment of a seek that has not arrived yet.
-    sought: Option<Time>,
+    seek_target: Option<Time>,
     /// What the link that it was opened from says of its moment, until that is compared.
     claim: Option<seeking::Claim>,
 }
@@ -97,7 +97,7 @@ impl Player {
             carry: TimeRemainder::default(),
             behind: false,
             timeline,
-            alarmed: false,
+            stopped_at_violation: false,
             lanes: None,
             protocols: None,
             watch: Watch::default(),
@@ -105,7 +105,7 @@ impl Player {
             beside: Timeline::new(u64::MAX),
             cues: None,
             goal: None,
-            sought: None,
+            seek_target: None,
             claim: None,
         }
     }
@@ -149,7 +149,7 @@ impl Player {
 
     /// True while the run is not yet at the moment that is sought, or lanes are not at that of the run.
     pub fn lags(&self) -> bool {
-        self.sought.is_some() || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
+        self.seek_target.is_some() || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
 
     fn all_lanes(&self) -> impl Iterator<Item = &Lanes> {
@@ -158,7 +158,7 @@ impl Player {
 
     /// Lets the run and its lanes come nearer to their moment, as far as `enough` allows; true when they are there.
     pub fn catch_up(&mut self, mut enough: impl FnMut() -> bool) -> bool {
-        if self.sought.is_some_and(|to| !self.seek_on(to, &mut enough)) {
+        if self.seek_target.is_some_and(|to| !self.seek_on(to, &mut enough)) {
             return false;
         }
         let now = self.session.borrow().now();
@@ -208,9 +208,9 @@ impl Player {
         }
         self.behind |= !self.catch_up(&mut enough);
         self.playing &= !self.is_over();
-        if (broken || self.protocols.as_ref().is_some_and(Protocols::is_broken)) && !self.alarmed {
+        if (broken || self.protocols.as_ref().is_some_and(Protocols::is_broken)) && !self.stopped_at_violation {
             self.playing = false;
-            self.alarmed = true;
+            self.stopped_at_violation = true;
         }
     }
 
@@ -258,13 +258,13 @@ impl Player {
 
     /// One event on, and stop.
     pub fn step(&mut self) -> Option<Seq> {
-        (self.playing, self.sought) = (false, None);
+        (self.playing, self.seek_target) = (false, None);
         self.session.borrow_mut().step()
     }
 
     /// One event back, and stop.
     pub fn step_back(&mut self) -> Option<Seq> {
-        (self.playing, self.sought) = (false, None);
+        (self.playing, self.seek_target) = (false, None);
         self.session.borrow_mut().step_back()
     }
 
@@ -277,7 +277,7 @@ impl Player {
             self.check_in_lanes(&input)?;
         }
         // What comes next is another thing from here on.
-        (self.goal, self.sought, self.claim) = (None, None, None);
+        (self.goal, self.seek_target, self.claim) = (None, None, None);
         self.easing.renew();
         self.session.borrow_mut().act(input)
     }

@@ -80,7 +80,7 @@ pub fn settings(choices: &[Choice]) -> Vec<Setting> {
 pub struct Lanes {
     lanes: Vec<Lane>,
     /// The moment that all lanes were at last.
-    shown: Rc<[LaneMoment]>,
+    shown: Rc<[LaneState]>,
 }
 
 struct Lane {
@@ -94,7 +94,7 @@ struct Lane {
 
 /// One lane at one moment.
 #[derive(Clone)]
-pub struct LaneMoment {
+pub struct LaneState {
     /// The moment as the core shows it.
     pub view: View,
     /// Where the lane parts from the first one, as far as is known.
@@ -104,7 +104,7 @@ pub struct LaneMoment {
     pub(crate) session: Rc<RefCell<Session>>,
 }
 
-impl LaneMoment {
+impl LaneState {
     /// The lane's session, for its bars and names.
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()
@@ -176,7 +176,7 @@ impl Lanes {
     }
 
     /// The last moment that all lanes shared.
-    pub fn shown(&self) -> Rc<[LaneMoment]> {
+    pub fn shown(&self) -> Rc<[LaneState]> {
         Rc::clone(&self.shown)
     }
 
@@ -195,7 +195,7 @@ impl Lanes {
     }
 
     fn show(&mut self) {
-        let moment = |lane: &Lane| LaneMoment {
+        let moment = |lane: &Lane| LaneState {
             view: lane.session.borrow().view(),
             parted: lane.divergence.found(),
             notes: Rc::clone(&lane.notes),

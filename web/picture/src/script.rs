@@ -19,7 +19,7 @@ use switchyard::subject::PictureKind;
 /// The steps for which a new version is tried before it replaces the one that runs.
 const TRIAL_STEPS: u64 = 40_000;
 /// The events that a run keeps of which only the result is wanted.
-const EVENTS_KEPT: usize = 4_000;
+const EVENTS_MAX: usize = 4_000;
 
 /// Tasks on which first come, first served, shortest job first and the optimum all differ.
 const TASKS: &str = "version: 1
@@ -97,7 +97,7 @@ pub fn compiled(role: Role, source: &str, old: Option<&Script>) -> Result<Script
 
 /// The fault at which the start of a run stops, if any.
 pub fn trial(config: &RunConfig) -> Option<Fault> {
-    let mut session = Session::from_config_keeping(config.clone(), EVENTS_KEPT).ok()?;
+    let mut session = Session::from_config_keeping(config.clone(), EVENTS_MAX).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
     session.world().script_fault().map(|halt| halt.fault.clone())
 }

@@ -5,7 +5,7 @@
 use switchyard::clock::Duration;
 
 /// Numerator and denominator of each speed, slowest first.
-const LADDER: [(u64, u64); 26] = [
+const SPEEDS: [(u64, u64); 26] = [
     (1, 1_000),
     (1, 500),
     (1, 200),
@@ -49,15 +49,15 @@ impl Default for Speed {
 
 impl Speed {
     /// The highest rung.
-    pub const FASTEST: usize = LADDER.len() - 1;
+    pub const FASTEST: usize = SPEEDS.len() - 1;
 
-    /// The speed at `rung`, or the fastest.
-    pub fn at(rung: usize) -> Self {
-        Self(rung.min(Self::FASTEST))
+    /// The speed at `index`, or the fastest.
+    pub fn at(index: usize) -> Self {
+        Self(index.min(Self::FASTEST))
     }
 
     /// Its place on the ladder.
-    pub fn rung(self) -> usize {
+    pub fn index(self) -> usize {
         self.0
     }
 
@@ -73,20 +73,20 @@ impl Speed {
 
     /// The slowest speed from 1× up at which a run of `length` is over within a few minutes.
     pub fn fitting(length: Duration) -> Self {
-        const PATIENCE: u64 = 240_000_000;
-        let fits = |&rung: &usize| length.0 / LADDER[rung].0 <= PATIENCE;
+        const PLAYBACK_MAX: u64 = 240_000_000;
+        let fits = |&index: &usize| length.0 / SPEEDS[index].0 <= PLAYBACK_MAX;
         Self((Self::default().0..=Self::FASTEST).find(fits).unwrap_or(Self::FASTEST))
     }
 
     /// The fastest speed at which `length` takes so many microseconds to watch, or the slowest.
     pub fn taking(length: Duration, micros: u64) -> Self {
-        let takes = |&rung: &usize| length.0 * LADDER[rung].1 / LADDER[rung].0 >= micros;
-        Self((0..LADDER.len()).rev().find(takes).unwrap_or(0))
+        let takes = |&index: &usize| length.0 * SPEEDS[index].1 / SPEEDS[index].0 >= micros;
+        Self((0..SPEEDS.len()).rev().find(takes).unwrap_or(0))
     }
 
     /// As it is written: `1/10×`, `5×`.
     pub fn label(self) -> String {
-        match LADDER[self.0] {
+        match SPEEDS[self.0] {
             (num, 1) => format!("{num}×"),
             (num, den) => format!("{num}/{den}×"),
         }
@@ -94,18 +94,18 @@ impl Speed {
 
     /// The speed that is written so.
     pub fn named(label: &str) -> Option<Self> {
-        (0..LADDER.len()).map(Self).find(|speed| speed.label() == label)
+        (0..SPEEDS.len()).map(Self).find(|speed| speed.label() == label)
     }
 
     /// How many microseconds of simulated time `seconds` of real time are.
     pub fn simulated(self, seconds: u64) -> u64 {
-        let (num, den) = LADDER[self.0];
+        let (num, den) = SPEEDS[self.0];
         seconds * 1_000_000 * num / den
     }
 
     /// How much simulated time `elapsed` real time is. What is left of a microsecond stays in `carry`.
     pub fn advance(self, elapsed: Duration, carry: &mut TimeRemainder) -> Duration {
-        let (num, den) = LADDER[self.0];
+        let (num, den) = SPEEDS[self.0];
         let total = elapsed.0 * num * (1_000 / den) + carry.0;
         carry.0 = total % 1_000;
         Duration(total / 1_000)
@@ -122,14 +122,14 @@ mod tests {
 
     #[test]
     fn every_denominator_divides_a_thousand() {
-        assert!(LADDER.iter().all(|(num, den)| *num > 0 && 1_000 % den == 0));
-        assert!(LADDER.windows(2).all(|pair| pair[0].0 * pair[1].1 < pair[1].0 * pair[0].1));
+        assert!(SPEEDS.iter().all(|(num, den)| *num > 0 && 1_000 % den == 0));
+        assert!(SPEEDS.windows(2).all(|pair| pair[0].0 * pair[1].1 < pair[1].0 * pair[0].1));
     }
 
     #[test]
     fn fractions_are_carried_exactly() {
-        for (rung, (num, den)) in LADDER.into_iter().enumerate() {
-            let (speed, mut carry) = (Speed::at(rung), TimeRemainder::default());
+        for (index, (num, den)) in SPEEDS.into_iter().enumerate() {
+            let (speed, mut carry) = (Speed::at(index), TimeRemainder::default());
             // Sixty seconds in frames of 16,667 and 16,666 µs.
             let frames = (0..3_600).map(|n| Duration(if n % 3 == 2 { 16_666 } else { 16_667 }));
             let passed: Duration = frames.map(|frame| speed.advance(frame, &mut carry)).sum();

@@ -216,11 +216,11 @@ pub struct StageCaption {
 }
 
 /// Simulated time for which news stays: at least this long, and longer when time runs fast.
-const NEWS_SECONDS: u64 = 4;
+const CAPTION_SECONDS: u64 = 4;
 
 /// For how much simulated time an event is news.
-fn news_lasts(frame: &Frame) -> Duration {
-    Duration(frame.speed.simulated(NEWS_SECONDS).max(NEWS_SECONDS * 500_000))
+fn caption_duration(frame: &Frame) -> Duration {
+    Duration(frame.speed.simulated(CAPTION_SECONDS).max(CAPTION_SECONDS * 500_000))
 }
 
 /// Tells the moment.
@@ -236,7 +236,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     }
     let trace = frame.trace();
     let seen = frame.timeline.last_before(view.next);
-    let fresh = news_lasts(frame);
+    let fresh = caption_duration(frame);
     if let Some(event) = seen.filter(|seen| view.now.since(seen.at) <= fresh).and_then(|seen| trace.get(seen.seq)) {
         return Narration { text: headline(frame, lang, event), news: true };
     }
@@ -247,7 +247,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
             _ => lang.count(view.workers.len() as u64, Text::NarrateStartOne, Text::NarrateStart),
         });
     }
-    if let Some(story) = view.metrics.resilience.as_ref().and_then(|_| incident::clients_story(frame, lang)) {
+    if let Some(story) = view.metrics.resilience.as_ref().and_then(|_| incident::clients_caption(frame, lang)) {
         return calm(story);
     }
     if !view.services.is_empty() && view.classes.is_empty() {

@@ -87,11 +87,11 @@ pub fn folder_of(lang: Lang) -> &'static str {
 /// The first thing that cannot be read, run or written, with its chapter.
 pub fn build(out: &Path) -> Result<()> {
     let shared = shared(&replaced(&out.join("book"))?)?;
-    door(&replaced(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &shared)?;
+    write_redirect(&replaced(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &shared)?;
     guide::copy_tools(out)?;
     for book in &BOOKS {
         let out = replaced(&out.join(book.place.folder()))?;
-        door(&out, book.place, &shared)?;
+        write_redirect(&out, book.place, &shared)?;
         in_both_languages(book, &out, &shared, book.chapters)?;
     }
     manual::copy_nodes(out)
@@ -135,7 +135,7 @@ fn in_both_languages(
 }
 
 /// Writes the way into a place for those who name no language.
-fn door(out: &Path, place: Place, shared: &[(&str, String)]) -> Result<()> {
+fn write_redirect(out: &Path, place: Place, shared: &[(&str, String)]) -> Result<()> {
     let root = "../".repeat(place.folder().split('/').count());
     let page = named(&source("book/choose.html")?, shared).replace("[[root]]", &root);
     let page = page.replace("[[english]]", place.name(Lang::En)).replace("[[chinese]]", place.name(Lang::Zh));

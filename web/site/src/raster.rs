@@ -9,7 +9,7 @@ const SCALE: u32 = 2;
 /// The most pixels that a picture has.
 const PIXELS: u64 = 200_000_000;
 /// Faces without serifs that are likely to be there, the first choice first.
-const FACES: [&str; 8] =
+const FONT_FAMILIES: [&str; 8] =
     ["Inter", "Noto Sans", "DejaVu Sans", "Liberation Sans", "Roboto", "Arial", "Helvetica", "Segoe UI"];
 
 /// The picture as a PNG file.
@@ -21,7 +21,7 @@ pub fn png(svg: &str) -> Result<Vec<u8>> {
     let fonts = options.fontdb_mut();
     fonts.load_system_fonts();
     let there = |name: &&str| fonts.faces().any(|face| face.families.iter().any(|(family, _)| family == name));
-    let known = FACES.iter().find(|name| there(name)).map(|name| (*name).to_owned());
+    let known = FONT_FAMILIES.iter().find(|name| there(name)).map(|name| (*name).to_owned());
     let any = || Some(fonts.faces().next()?.families.first()?.0.clone());
     let Some(face) = known.or_else(any) else { bail!("there is no font on this machine: write the figure as .svg") };
     fonts.set_sans_serif_family(face);

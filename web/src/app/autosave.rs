@@ -18,7 +18,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
 /// How long after a change the state is kept, in milliseconds.
-const CALM_MS: u32 = 500;
+const DEBOUNCE_MS: u32 = 500;
 /// How often it is kept while time passes, in milliseconds; and the least share of the time that goes into it.
 const AGAIN_MS: f64 = 5_000.0;
 const SHARE: f64 = 100.0;
@@ -78,7 +78,7 @@ impl App {
             return;
         }
         if is_an_act(command) {
-            self.keeper.acted = true;
+            self.autosave.acted = true;
             if self.ui.offer.is_some() {
                 self.decline();
             }
@@ -90,25 +90,25 @@ impl App {
 
     /// Something was done that is to be had nowhere else.
     pub(super) fn touch(&mut self) {
-        self.keeper.touched = self.ui.embed.is_none();
+        self.autosave.touched = self.ui.embed.is_none();
     }
 
     /// Lets the state be kept once things are calm, if there is something to keep.
     pub(super) fn keep_later(&mut self, cx: &Context<Self>) {
-        if self.keeper.touched && self.keeper.due.is_none() {
-            self.keep_in(cx, CALM_MS);
+        if self.autosave.touched && self.autosave.due.is_none() {
+            self.keep_in(cx, DEBOUNCE_MS);
         }
     }
 
     fn keep_in(&mut self, cx: &Context<Self>, ms: u32) {
         let link = cx.link().clone();
-        self.keeper.due = Some(Timeout::new(ms, move || link.send_message(Msg::Keep)));
+        self.autosave.due = Some(Timeout::new(ms, move || link.send_message(Msg::Keep)));
     }
 
     /// Keeps the state, and again while time passes.
     pub(super) fn keep(&mut self, cx: &Context<Self>) {
-        self.keeper.due = None;
-        if self.keeper.touched && !self.keeper.refused.get() {
+        self.autosave.due = None;
+        if self.autosave.touched && !self.autosave.refused.get() {
             self.keep_now(cx);
         }
     }
@@ -117,18 +117,18 @@ impl App {
         let began = browser::now_ms();
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let text = if is_worth_keeping(&link) { link.encode() } else { String::new() };
-        if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.keeper.kept {
-            let id = self.keeper.id.get_or_insert_with(|| {
+        if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.autosave.kept {
+            let id = self.autosave.id.get_or_insert_with(|| {
                 let id = store::new_id();
                 alive::hold(&id);
                 id
             });
-            let name = self.keeper.name.clone().unwrap_or_default();
+            let name = self.autosave.name.clone().unwrap_or_default();
             let left = ClosedTab { address: self.written.clone(), whole: self.written == text, declined: false };
             let entry = Entry { left: Some(left), ..Entry::of(&link, id.clone(), &name, store::now_ms()) };
-            self.keeper.kept.clone_from(&text);
+            self.autosave.kept.clone_from(&text);
             browser::store(FLAG, "1");
-            let refused = Rc::clone(&self.keeper.refused);
+            let refused = Rc::clone(&self.autosave.refused);
             spawn_local(async move {
                 refused.set(store::put(&[(entry, Some(&text))]).await.is_err());
             });
@@ -141,8 +141,8 @@ impl App {
 
     /// The state is to be had elsewhere, or is not wanted: nothing of it stays behind.
     pub(super) fn let_go(&mut self) {
-        let Autosave { id, acted, refused, .. } = std::mem::take(&mut self.keeper);
-        self.keeper = Autosave { acted, refused, ..Autosave::default() };
+        let Autosave { id, acted, refused, .. } = std::mem::take(&mut self.autosave);
+        self.autosave = Autosave { acted, refused, ..Autosave::default() };
         if let Some(id) = id {
             forget(id);
         }
@@ -184,7 +184,7 @@ impl App {
     }
 
     /// Does what is requested about kept runs.
-    pub(super) fn change_kept(&mut self, cx: &Context<Self>, request: SaveCommand) {
+    pub(super) fn on_save_command(&mut self, cx: &Context<Self>, request: SaveCommand) {
         let lang = self.ui.lang;
         match request {
             SaveCommand::Save => self.save_run(),
@@ -194,30 +194,30 @@ impl App {
                 if self.ui.dialog != Dialog::Saved {
                     self.show_note(cx, lang.fill(Text::SavedAs, &[&name]));
                 }
-                self.keeper.name = Some(name);
+                self.autosave.name = Some(name);
             }
             SaveCommand::Saved(Err(trouble)) => {
                 self.ui_mut().offer = Some(Offer::File(lang.fill(Text::NotSaved, &[&trouble.told(lang)])));
             }
             SaveCommand::File => self.save_file(cx),
             // Who has begun already is not held up.
-            SaveCommand::Offer(Offer::Continue(_)) if self.keeper.acted => {}
+            SaveCommand::Offer(Offer::Continue(_)) if self.autosave.acted => {}
             SaveCommand::Offer(offer) => self.ui_mut().offer = Some(offer),
             SaveCommand::Decline => self.decline(),
             SaveCommand::Fetch(entry) => self.fetch(entry),
-            SaveCommand::Open(entry, text) => self.open_kept(cx, *entry, &text),
+            SaveCommand::Open(entry, text) => self.open_stored(cx, *entry, &text),
             SaveCommand::Adopt(id) => self.adopt(id),
-            SaveCommand::Bring(name, bytes) => {
+            SaveCommand::Import(name, bytes) => {
                 let emit = self.emit.clone();
                 spawn_local(async move {
-                    let brought = import::bring(lang, vec![(name.clone(), Ok(bytes))]).await;
+                    let brought = import::import_runs(lang, vec![(name.clone(), Ok(bytes))]).await;
                     emit.emit(Command::Saved(match brought {
-                        Ok(said) => SaveCommand::Say(said),
+                        Ok(said) => SaveCommand::Notify(said),
                         Err(trouble) => SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), trouble.told(lang)),
                     }));
                 });
             }
-            SaveCommand::Say(said) => {
+            SaveCommand::Notify(said) => {
                 self.ui_mut().dialog = Dialog::Saved;
                 self.show_note(cx, said);
             }
@@ -228,7 +228,7 @@ impl App {
     /// The run as it is now, and its default name.
     fn run_and_name(&self) -> (RunLink, String) {
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
-        let name = self.keeper.name.clone();
+        let name = self.autosave.name.clone();
         let name = name.unwrap_or_else(|| Entry::of(&link, String::new(), "", 0).titled(self.ui.lang));
         (link, name)
     }
@@ -275,12 +275,12 @@ impl App {
     }
 
     /// Shows a kept run; what a tab left is kept on under its number.
-    fn open_kept(&mut self, cx: &Context<Self>, entry: Entry, text: &str) {
+    fn open_stored(&mut self, cx: &Context<Self>, entry: Entry, text: &str) {
         if !self.follow_link(text) {
             return;
         }
-        self.keeper.acted = true;
-        self.keeper.name = Some(entry.name).filter(|name| !name.is_empty());
+        self.autosave.acted = true;
+        self.autosave.name = Some(entry.name).filter(|name| !name.is_empty());
         if entry.left.is_some() {
             self.adopt(entry.id);
             self.keep_later(cx);
@@ -288,9 +288,9 @@ impl App {
     }
 
     fn adopt(&mut self, id: String) {
-        if self.keeper.id.is_none() {
+        if self.autosave.id.is_none() {
             alive::hold(&id);
-            self.keeper.id = Some(id);
+            self.autosave.id = Some(id);
             self.touch();
         }
     }

@@ -156,7 +156,7 @@ impl App {
             Command::ReadFailed(name, detail) => self.refuse_file(&name, &detail),
             Command::Reset => self.begin_again(),
             Command::SetStudent(id) => self.set_student(&id),
-            Command::Saved(request) => self.change_kept(cx, request),
+            Command::Saved(request) => self.on_save_command(cx, request),
             Command::Database(request) => self.change_database(cx, request),
 
             Command::Share if self.ui.cluster.is_some() => self.ui_mut().dialog = Dialog::Cluster,
@@ -167,7 +167,7 @@ impl App {
             Command::LinkToPlayground(link) => _ = link.set_attribute("href", &self.outside()),
 
             Command::Cluster(dump) => self.change_cluster(cx, dump),
-            Command::Jobs(request) => self.change_jobs(cx, request),
+            Command::Jobs(request) => self.change_jobs(request),
             Command::Script(request) => self.change_script(request),
             Command::Present(request) => self.change_present(cx, request),
             Command::Race(open) => self.open_race(open),
@@ -273,7 +273,7 @@ impl App {
             () if self.ui.present.is_some() => self.change_present(cx, PresentRequest::End),
             () if self.frame.beside.is_some() => self.player.compare(None),
             () if self.ui.race.is_some() => self.open_race(false),
-            () if self.ui.jobs.is_some() => self.change_jobs(cx, JobsRequest::Close),
+            () if self.ui.jobs.is_some() => self.change_jobs(JobsRequest::Close),
             () => {
                 let ui = self.ui_mut();
                 look(ui, Selected::System);
@@ -344,7 +344,7 @@ impl App {
                 return;
             }
         };
-        let (emit, is_copied) = (self.emit.clone(), browser::copied(&address::link(&fragment)));
+        let (emit, is_copied) = (self.emit.clone(), browser::copy(&address::link(&fragment)));
         spawn_local(async move { emit.emit(Command::LinkCopied(is_copied.await)) });
     }
 
@@ -380,13 +380,13 @@ impl App {
             address::scenario().and_then(|key| index_of(&key)).or((fragment.is_empty() && was_named).then_some(0));
         if let Some(scenario) = named.and_then(library::builtin) {
             self.begin(Ok(scenario), "");
-            return self.player.set_playing(!browser::motion_is_unwelcome());
+            return self.player.set_playing(!browser::prefers_reduced_motion());
         }
         if fragment.is_empty() || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui) {
             return;
         }
         if fragment == JOBS {
-            self.change_jobs(cx, JobsRequest::Open);
+            self.change_jobs(JobsRequest::Open);
         } else if let Some(Ok(task)) = fragment.strip_prefix("exercise=").map(Task::parse) {
             self.begin_task(task);
         } else if !(fragment.starts_with("write") && self.follow_write() || self.follow_link(&fragment)) {

@@ -19,12 +19,12 @@ impl App {
             Request::Refuse(name, refusal) => {
                 ui.banner = Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), refusal.told(ui.lang, &name)));
             }
-            Request::Run(number) => self.begin_kept(cx, number),
+            Request::Run(number) => self.start_stored(cx, number),
         }
     }
 
     /// Begins a kept run's scenario, and says whether it takes the course that was kept.
-    fn begin_kept(&mut self, cx: &Context<Self>, number: i64) {
+    fn start_stored(&mut self, cx: &Context<Self>, number: i64) {
         let (lang, Some(opened)) = (self.ui.lang, self.ui.database.clone()) else { return };
         let Some(run) = opened.contents.runs.get(&number) else { return };
         let name = lang.fill(Text::DatabaseRun, &[&number.to_string(), &opened.name]);

@@ -2,7 +2,7 @@
 
 use super::known::known;
 use super::{App, Msg};
-use crate::shell::talk;
+use crate::shell::host_messages;
 use crate::shell::topbar::title;
 use crate::state::exercise::Task;
 use crate::state::script::EditorState;
@@ -14,7 +14,7 @@ use std::rc::Rc;
 use switchyard::exercise::Assignment;
 use switchyard::ids::Seq;
 use switchyard_picture::embed::EmbedOptions;
-use switchyard_picture::embed::talk::{Order, events};
+use switchyard_picture::embed::host_messages::{Order, events};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::ViewRequest;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
@@ -44,7 +44,7 @@ fn begun(ui: &mut Ui) -> (Player, Embedding) {
     let ((player, shown), wanted) = match opened {
         Ok(opened) => opened,
         Err(detail) => {
-            talk::post(&[("event", "error".into()), ("message", (&*detail).into())]);
+            host_messages::post(&[("event", "error".into()), ("message", (&*detail).into())]);
             let detail = ui.lang.translate_error(&detail);
             ui.banner = Some(Banner::error(ui.lang.translate(Text::EmbedFailed).to_owned(), detail));
             let plain = EmbedOptions::read(|_| None).expect("an address without parameters is a good one");
@@ -87,9 +87,9 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
     let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
-        match talk::heard(event) {
+        match host_messages::heard(event) {
             Some((id, Ok(order))) => link.send_message(Msg::Order(id, order)),
-            Some((id, Err(error))) => talk::answer(id, Err(error)),
+            Some((id, Err(error))) => host_messages::answer(id, Err(error)),
             None => {}
         }
     }))
@@ -110,8 +110,9 @@ impl App {
             Order::State => {}
             Order::Act(input) => done = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
         }
-        let state = switchyard_picture::embed::talk::state(&self.player.session().borrow(), self.player.playing());
-        talk::answer(id, done.map(|()| state));
+        let state =
+            switchyard_picture::embed::host_messages::state(&self.player.session().borrow(), self.player.playing());
+        host_messages::answer(id, done.map(|()| state));
     }
 
     /// Goes back to what the address asked for; on the playground, to the start of the exercise.
@@ -163,13 +164,13 @@ impl App {
         };
         if height != self.embedding.height {
             self.embedding.height = height;
-            talk::post(&[("event", "height".into()), ("height", height.into())]);
+            host_messages::post(&[("event", "height".into()), ("height", height.into())]);
         }
         let session = self.player.session().borrow();
         if first {
-            talk::post(&[
+            host_messages::post(&[
                 ("event", "ready".into()),
-                ("state", switchyard_picture::embed::talk::state(&session, self.player.playing()).into()),
+                ("state", switchyard_picture::embed::host_messages::state(&session, self.player.playing()).into()),
             ]);
         }
         let (edition, next) = self.embedding.told;
@@ -177,7 +178,7 @@ impl App {
         let (lines, next) = events(&session, from);
         self.embedding.told = (session.edition(), next.max(from));
         if !lines.is_empty() {
-            talk::post(&[("event", "event".into()), ("lines", lines.into())]);
+            host_messages::post(&[("event", "event".into()), ("lines", lines.into())]);
         }
     }
 
@@ -198,7 +199,7 @@ impl App {
         if let Some(code) = graded.code() {
             graded.remember(code);
             if self.ui.embed.is_some() {
-                talk::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
+                host_messages::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
             } else {
                 graded.keep(code);
             }

@@ -31,7 +31,7 @@ impl App {
             };
         }
         if file::is_list(&bytes) {
-            return self.change_kept(cx, SaveCommand::Bring(name, bytes));
+            return self.on_save_command(cx, SaveCommand::Import(name, bytes));
         }
         let bytes = Rc::new(bytes);
         let mapping = Chooser::of_file(&name, &bytes)

@@ -3,14 +3,14 @@
 use super::{App, known};
 use crate::browser;
 use crate::modes::jobs::copied;
-use crate::state::Selected;
 use crate::state::jobs::{Jobs, JobsRequest};
+use crate::state::{Command, Selected};
 use switchyard_picture::player::Player;
 use switchyard_picture::text::Text;
-use yew::Context;
+use wasm_bindgen_futures::spawn_local;
 
 impl App {
-    pub(super) fn change_jobs(&mut self, cx: &Context<Self>, request: JobsRequest) {
+    pub(super) fn change_jobs(&mut self, request: JobsRequest) {
         match request {
             JobsRequest::Open => {
                 let own = Jobs::of_config(self.player.session().borrow().config(), "");
@@ -24,11 +24,12 @@ impl App {
             }
             JobsRequest::Copy => {
                 let text = self.ui.jobs.as_ref().and_then(|jobs| copied(self.ui.lang, jobs));
-                let taken = text.is_some_and(|text| browser::copy(&text).is_some());
-                self.show_note(
-                    cx,
-                    self.ui.lang.translate(if taken { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned(),
-                );
+                let (is_copied, emit, lang) = (text.map(|it| browser::copy(&it)), self.emit.clone(), self.ui.lang);
+                spawn_local(async move {
+                    let is_copied = if let Some(is_copied) = is_copied { is_copied.await } else { false };
+                    let note = lang.translate(if is_copied { Text::QuoteCopied } else { Text::QuoteNotCopied });
+                    emit.emit(Command::ShowNote(note));
+                });
             }
             JobsRequest::Paste(row, text) => self.paste_table(row, text),
             request => self.edit_jobs(request),

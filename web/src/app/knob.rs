@@ -25,7 +25,7 @@ impl App {
             // The summary was about the other value.
             scenario.summary = lang.fill(Text::KnobTurned, &[&title_of(&self.ui, &frame), &knob.label, &choice.label]);
         }
-        let holds = !frame.playing && (!frame.at_end() || browser::motion_is_unwelcome());
+        let holds = !frame.playing && (!frame.at_end() || browser::prefers_reduced_motion());
         let speed = self.player.own_speed();
         let config = scenario.map(|scenario| frame.session().config().with_scenario(scenario));
         if !self.begin(config, "") {

@@ -3,7 +3,7 @@
 use super::App;
 use crate::browser;
 use crate::dialogs::branches::action_label;
-use crate::dialogs::stops::happening_text;
+use crate::dialogs::stops::category_text;
 use crate::state::{Banner, Dialog, Direction, Pane, Selected};
 use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
@@ -14,7 +14,7 @@ use switchyard_picture::{timeline, wording};
 use yew::Context;
 
 /// How long a jump may look for its event, in milliseconds.
-const LOOKING_MS: f64 = 2_500.0;
+const SEARCH_MS: f64 = 2_500.0;
 
 impl App {
     pub(super) fn switch(&mut self, branch: BranchId) {
@@ -48,10 +48,10 @@ impl App {
 
     pub(super) fn jump(&mut self, cx: &Context<Self>, kind: EventCategory, direction: Direction) {
         let began = browser::now_ms();
-        match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - began > LOOKING_MS) {
+        match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - began > SEARCH_MS) {
             Some(seq) => self.look_at(seq),
             None => {
-                self.show_note(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.translate(happening_text(kind))]))
+                self.show_note(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.translate(category_text(kind))]))
             }
         }
         self.ui_mut().aim = kind;

@@ -11,7 +11,7 @@ use switchyard_picture::theme::Theme;
 use yew::Context;
 
 /// How long a cue may be looked for, in milliseconds.
-const LOOKING_MS: f64 = 2_000.0;
+const SEARCH_MS: f64 = 2_000.0;
 
 impl App {
     pub(super) fn change_present(&mut self, cx: &Context<Self>, request: PresentRequest) {
@@ -60,8 +60,8 @@ impl App {
         match way {
             Direction::Back => self.player.go_back(),
             Direction::Forward => {
-                let still = browser::motion_is_unwelcome();
-                if !self.player.go_on(still, || browser::now_ms() - began > LOOKING_MS) {
+                let still = browser::prefers_reduced_motion();
+                if !self.player.go_on(still, || browser::now_ms() - began > SEARCH_MS) {
                     self.show_note(cx, self.ui.lang.translate(Text::NothingLeft).to_owned());
                 }
             }

@@ -167,7 +167,7 @@ impl App {
                 self.background = None;
             }
             SweepRequest::Start => {
-                let tell = cx.link().callback(Msg::News);
+                let tell = cx.link().callback(Msg::FromWorker);
                 let job = race.plan.job(config, &race.choices);
                 match job.and_then(|job| Background::start(&job, &tell)) {
                     Ok(background) => {
@@ -181,13 +181,13 @@ impl App {
     }
 
     /// The background worker told something.
-    pub(super) fn hear(&mut self, news: WorkerMessage) {
+    pub(super) fn on_worker_message(&mut self, message: WorkerMessage) {
         // What was told by a worker that has ended since is about nothing any more.
         if self.background.is_none() {
             return;
         }
         let Some(race) = &mut self.ui_mut().race else { return };
-        match news {
+        match message {
             WorkerMessage::Ready | WorkerMessage::Written(_) => {}
             WorkerMessage::Progress(share, curves) => race.sweep = Sweep::Running(share, Rc::new(curves)),
             WorkerMessage::Done(curves) => race.sweep = Sweep::Done(Rc::new(curves)),

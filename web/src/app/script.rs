@@ -2,7 +2,7 @@
 
 use super::App;
 use super::known::known;
-use crate::shell::talk;
+use crate::shell::host_messages;
 use crate::state::script::{EditorState, ScriptRequest, Status};
 use crate::state::{Banner, Selected, Ui};
 use crate::{address, browser};
@@ -43,8 +43,8 @@ impl App {
             ScriptRequest::Slide(name, value) => {
                 let Some((role, script)) = self.in_force() else { return };
                 // A value at which the script fails is shown as the run's halt.
-                let outcome = self.run_again(self.scripted(role, script.with(&name, value)));
-                self.tell_unless(outcome);
+                let outcome = self.run_again(self.with_script(role, script.with(&name, value)));
+                self.report_error(outcome);
             }
             ScriptRequest::Seed(seed) => self.show_seed(seed),
             ScriptRequest::Solved => self.post_solved(),
@@ -118,7 +118,7 @@ impl App {
             if old.is_some() {
                 self.touch();
             }
-            let scenario = self.scripted(role, script);
+            let scenario = self.with_script(role, script);
             trial(&scenario).map_or_else(|| self.run_again(scenario), Err)
         });
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
@@ -126,7 +126,7 @@ impl App {
     }
 
     /// The run on the screen under a script, with what was done by hand.
-    fn scripted(&self, role: Role, script: Script) -> RunConfig {
+    fn with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
         if let Some(coding) = self.ui.task.as_ref().and_then(|task| task.assignment.coding()) {
             return coding.scenario(&script, session.scenario().seed).into();
@@ -156,7 +156,7 @@ impl App {
         Ok(())
     }
 
-    fn tell_unless(&mut self, outcome: Result<(), Fault>) {
+    fn report_error(&mut self, outcome: Result<(), Fault>) {
         if let (Err(fault), Some(writing)) = (outcome, &mut self.ui_mut().writing) {
             writing.status = Status::Faulty(fault);
         }
@@ -167,7 +167,7 @@ impl App {
         let (Some(task), Some((_, script))) = (self.ui.task.clone(), self.in_force()) else { return };
         let Some(coding) = task.assignment.coding() else { return };
         let outcome = self.run_again(coding.scenario(&script, seed));
-        self.tell_unless(outcome);
+        self.report_error(outcome);
         self.player.seek(Time::NEVER);
         self.player.set_playing(false);
         browser::focus_soon("stage".to_owned());
@@ -177,7 +177,7 @@ impl App {
     fn post_solved(&self) {
         let (Some(task), Some((_, script))) = (&self.ui.task, self.in_force()) else { return };
         if self.ui.embed.is_some() {
-            talk::post(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
+            host_messages::post(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
         } else {
             task.keep("");
         }

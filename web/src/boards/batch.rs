@@ -8,7 +8,7 @@ use switchyard_picture::numbers::{decimal, percent, seconds};
 use switchyard_picture::text::{self, Text};
 use yew::{Html, html};
 
-const SHEET: &str = include_str!("batch/style.css");
+const STYLESHEET: &str = include_str!("batch/style.css");
 
 /// The most jobs that are listed. Where there are more, those that are under way.
 const JOBS: usize = 12;
@@ -33,7 +33,7 @@ pub(crate) fn section(scene: &Scene) -> Html {
     let big = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div> };
     html! {
         <div class="batch" data-testid="batch">
-            <Stylesheet text={SHEET} />
+            <Stylesheet text={STYLESHEET} />
             <ul class="batch-jobs">{ for view.jobs.iter().filter(is_listed).take(JOBS).map(|it| job(scene, it)) }</ul>
             if !view.queues.is_empty() {
                 <ul class="batch-queues">{ for view.queues.iter().map(|it| queue(scene, it)) }</ul>

@@ -12,7 +12,7 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
-const SHEET: &str = include_str!("elastic/style.css");
+const STYLESHEET: &str = include_str!("elastic/style.css");
 
 /// Under the stage while the panels are closed, unless the board of resilience stands there.
 pub(crate) fn board(scene: &Scene) -> Html {
@@ -32,7 +32,7 @@ pub(crate) fn section(scene: &Scene) -> Html {
         |(label, value): (Text, String)| html! { <div><dt>{ scene.translate(label) }</dt><dd>{ value }</dd></div> };
     html! {
         <div class="elastic" data-testid="elastic">
-            <Stylesheet text={SHEET} />
+            <Stylesheet text={STYLESHEET} />
             <dl class="bigs">{ for figures(scene, view).into_iter().map(big) }</dl>
             <div class="charts">{ for charts(view, reach).into_iter().map(|chart| plot(scene, chart, None)) }</div>
         </div>

@@ -24,11 +24,11 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
-const SHEET: &str = include_str!("resilience/style.css");
+const STYLESHEET: &str = include_str!("resilience/style.css");
 
 /// Puts its styles in force while it is on the page.
 pub fn styles() -> Html {
-    html! { <Stylesheet text={SHEET} /> }
+    html! { <Stylesheet text={STYLESHEET} /> }
 }
 
 /// The heart of the panel, under the stage while the panels are closed.
@@ -76,7 +76,7 @@ fn reach(scene: &Scene) -> Time {
 }
 
 /// Large figures, each with its id for tests.
-fn bigs<const N: usize>(scene: &Scene, figures: [(&'static str, Text, String); N]) -> Html {
+fn large_metrics<const N: usize>(scene: &Scene, figures: [(&'static str, Text, String); N]) -> Html {
     let one = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ term(scene, label) }</dt><dd data-testid={id}>{ value }</dd></div> };
     html! { <dl class="bigs">{ for figures.map(one) }</dl> }
 }

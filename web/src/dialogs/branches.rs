@@ -3,7 +3,7 @@
 use crate::browser;
 use crate::state::action::ActionContext;
 use crate::state::{self, Command, Scene};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::draft::Draft;
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
@@ -131,7 +131,7 @@ pub fn tree(scene: &Scene) -> Html {
 pub fn Branches(scene: &Scene) -> Html {
     let frame = &scene.frame;
     html! {
-        <Leaf scene={scene.clone()} title={Text::Branches} name="branches-sheet">
+        <Modal scene={scene.clone()} title={Text::Branches} name="branches-sheet">
             <p>{ scene.translate(Text::BranchesIntro) }</p>
             <ul class="branch-list">
                 { for frame.branches.iter().map(|branch| line(scene, branch)) }
@@ -139,7 +139,7 @@ pub fn Branches(scene: &Scene) -> Html {
             <footer>
                 <button class="plain boxed" data-testid="fork" onclick={scene.on(Command::Fork)}>{ icon("branch") }{ scene.translate(Text::BranchHere) }</button>
             </footer>
-        </Leaf>
+        </Modal>
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::state::columns::{Origin, Request};
 use crate::state::{Command, Scene};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::form::chooser;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
@@ -43,7 +43,7 @@ pub fn columns(scene: &Scene) -> Html {
     let selects: Vec<Html> = COLUMNS.iter().take(count).map(select).collect();
     let is_incomplete = !mapping.chooser.is_complete();
     html! {
-        <Leaf scene={scene.clone()} title={Text::ColumnsTitle} name="columns-sheet">
+        <Modal scene={scene.clone()} title={Text::ColumnsTitle} name="columns-sheet">
             <p>{ scene.translate(Text::ColumnsIntro) }</p>
             <div class="export-choices column-choices">{ for selects }</div>
             <footer>
@@ -51,6 +51,6 @@ pub fn columns(scene: &Scene) -> Html {
                 <button class="plain" onclick={scene.on(Command::CloseDialog)}>{ scene.translate(Text::Cancel) }</button>
                 <button class="plain main" data-testid="apply-columns" disabled={is_incomplete} onclick={scene.on(Command::Columns(Request::Apply))}>{ scene.translate(Text::Apply) }</button>
             </footer>
-        </Leaf>
+        </Modal>
     }
 }

@@ -1,7 +1,7 @@
 //! The scenario editor: numbered lines, the first error at its line, and links to the manual. The run goes on until the text is applied.
 
 use crate::state::{Command, Scene};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::field::field_link;
 use crate::widgets::notes;
 use switchyard::scenario::RunConfig;
@@ -64,7 +64,7 @@ impl Component for Editor {
             Some(_) => Callback::noop(),
         };
         html! {
-            <Leaf scene={scene.clone()} title={Text::EditorTitle} name="editor">
+            <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor">
                     <div class="editor">
                         <div class="numbers" ref={self.numbers.clone()} aria-hidden="true">
                             { for (1..=lines).map(|line| html! {
@@ -87,7 +87,7 @@ impl Component for Editor {
                             { scene.translate(Text::Apply) }
                         </button>
                     </footer>
-            </Leaf>
+            </Modal>
         }
     }
 

@@ -5,7 +5,7 @@ mod face;
 use crate::background::{Background, Job, WorkerMessage};
 use crate::browser::save;
 use crate::state::Scene;
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{address, browser, panels};
 use gloo_events::EventListener;
@@ -26,7 +26,7 @@ use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::theme::Theme;
 use switchyard_picture::views::Embed;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
 use yew::{Component, Context, Html, html};
 
@@ -97,9 +97,9 @@ pub enum Msg {
     /// The preview runs, or shows the still picture.
     Run(bool),
     /// The previewed figure says how high it wants to be.
-    Wants(u32),
+    PreviewHeight(u32),
     /// The worker says something.
-    News(WorkerMessage),
+    FromWorker(WorkerMessage),
     /// The build's sizes are here.
     Sizes(Sizes),
     /// The snippet is to be copied.
@@ -113,7 +113,7 @@ pub enum Msg {
     /// All of it is to be saved as one file.
     SaveAll,
     /// The file came, or why not.
-    Came(Result<Rc<str>, String>),
+    Loaded(Result<Rc<str>, String>),
 }
 
 /// The dialog.
@@ -197,7 +197,7 @@ impl Component for EmbedDialog {
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
-        if !matches!(msg, Msg::News(_) | Msg::Sizes(_) | Msg::Wants(_)) {
+        if !matches!(msg, Msg::FromWorker(_) | Msg::Sizes(_) | Msg::PreviewHeight(_)) {
             (self.copied, self.problem) = (None, None);
         }
         match msg {
@@ -233,8 +233,8 @@ impl Component for EmbedDialog {
             Msg::Place(place) => self.place = Some(place),
             Msg::Width(width) => self.width = width,
             Msg::Run(running) => self.running = running,
-            Msg::Wants(height) => self.wants = height,
-            Msg::News(news) => self.hear(news),
+            Msg::PreviewHeight(height) => self.wants = height,
+            Msg::FromWorker(message) => self.on_worker_message(message),
             Msg::Sizes(sizes) => self.sizes = Some(sizes),
             Msg::Copy => self.copy(cx),
             Msg::Copied(copied) => self.copied = Some(copied),
@@ -243,7 +243,7 @@ impl Component for EmbedDialog {
             }
             Msg::SaveRun => self.problem = save::text(self.run(), RUN_FILE).err(),
             Msg::SaveAll => self.fetch(cx),
-            Msg::Came(template) => {
+            Msg::Loaded(template) => {
                 self.packing = false;
                 let saved = template.and_then(|template| self.pack(cx.props(), &template));
                 self.problem = saved.err();
@@ -260,7 +260,7 @@ impl Component for EmbedDialog {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         html! {
-            <Leaf scene={scene.clone()} title={Text::QuoteTitle} name="embed-sheet">
+            <Modal scene={scene.clone()} title={Text::QuoteTitle} name="embed-sheet">
                 <Stylesheet text={include_str!("embed/style.css")} />
                 <div class="export quote">
                     <div class="export-choices">{ self.choices(cx) }</div>
@@ -268,7 +268,7 @@ impl Component for EmbedDialog {
                     { self.result(cx) }
                     { self.offline(cx) }
                 </div>
-            </Leaf>
+            </Modal>
         }
     }
 }
@@ -282,7 +282,7 @@ fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
         let field = |name: &str| Reflect::get(&event.data(), &name.into()).ok();
         let height = field("height").and_then(|height| height.as_f64());
         if let Some(height) = height.filter(|_| field("switchyard").is_some_and(|version| version == 1.0)) {
-            link.send_message(Msg::Wants((height as u32).clamp(*HEIGHTS.start(), *HEIGHTS.end())));
+            link.send_message(Msg::PreviewHeight((height as u32).clamp(*HEIGHTS.start(), *HEIGHTS.end())));
         }
     }))
 }
@@ -292,7 +292,7 @@ impl EmbedDialog {
     fn wanted(&self) -> EmbedOptions {
         let (scenario, at) = match self.key {
             Some(key) => (key.to_owned(), (self.now && self.at > Time::ZERO).then_some(self.at)),
-            None if self.lies_beside() => (format!("./{RUN_FILE}"), None),
+            None if self.is_sibling_file() => (format!("./{RUN_FILE}"), None),
             None => (self.run().to_owned(), None),
         };
         let Self { embed, autoplay, theme, lang, .. } = *self;
@@ -311,7 +311,7 @@ impl EmbedDialog {
     }
 
     /// Whether the run is a file beside the page, which the element fetches; a frame cannot.
-    fn lies_beside(&self) -> bool {
+    fn is_sibling_file(&self) -> bool {
         self.form == Form::Element && self.key.is_none() && self.run().len() > share::LONGEST
     }
 
@@ -374,14 +374,14 @@ impl EmbedDialog {
             caption: true,
             link: None,
         });
-        match Background::ask_in(&mut self.background, &job, &cx.link().callback(Msg::News)) {
+        match Background::ask_in(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => self.awaited += 1,
             Err(why) => self.problem = Some(why),
         }
     }
 
-    fn hear(&mut self, news: WorkerMessage) {
-        match news {
+    fn on_worker_message(&mut self, message: WorkerMessage) {
+        match message {
             WorkerMessage::Written(svg) => {
                 self.awaited = self.awaited.saturating_sub(1);
                 // Of several that were ordered, the last is the one that is meant.
@@ -397,14 +397,9 @@ impl EmbedDialog {
         }
     }
 
-    fn copy(&mut self, cx: &Context<Self>) {
-        match browser::copy(&self.markup(cx.props().ui.lang)) {
-            Some(written) => {
-                let link = cx.link().clone();
-                spawn_local(async move { link.send_message(Msg::Copied(JsFuture::from(written).await.is_ok())) });
-            }
-            None => self.copied = Some(false),
-        }
+    fn copy(&self, cx: &Context<Self>) {
+        let is_copied = browser::copy(&self.markup(cx.props().ui.lang));
+        cx.link().send_future(async { Msg::Copied(is_copied.await) });
     }
 
     fn fetch(&mut self, cx: &Context<Self>) {
@@ -412,7 +407,7 @@ impl EmbedDialog {
         let link = cx.link().clone();
         spawn_local(async move {
             let template = browser::text_of(&format!("{}{TEMPLATE}", address::site())).await;
-            link.send_message(Msg::Came(template.map(Rc::from)));
+            link.send_message(Msg::Loaded(template.map(Rc::from)));
         });
     }
 

@@ -9,7 +9,7 @@ use crate::address;
 use crate::background::{Background, Job, WorkerMessage};
 use crate::browser::save;
 use crate::state::Scene;
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::form::{chooser, tick};
 use clip::Clip;
 use std::collections::VecDeque;
@@ -28,7 +28,7 @@ pub enum Msg {
     /// Another kind of figure.
     Kind(Kind),
     /// Another ground.
-    Dress(ColourScheme),
+    SetBackground(ColourScheme),
     /// Another size of the PNG.
     Scale(u32),
     /// With a caption, or without.
@@ -36,7 +36,7 @@ pub enum Msg {
     /// With a link, or without.
     Link(bool),
     /// The worker says something.
-    News(WorkerMessage),
+    FromWorker(WorkerMessage),
     /// The figure is to be saved, as it is or as dots.
     Save(bool),
     /// Data is to be saved.
@@ -96,15 +96,15 @@ impl Component for Export {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Kind(kind) => self.kind = kind,
-            Msg::Dress(colour_scheme) => self.colour_scheme = colour_scheme,
+            Msg::SetBackground(colour_scheme) => self.colour_scheme = colour_scheme,
             Msg::Caption(caption) => self.caption = caption,
             Msg::Link(link) => self.link = link,
             Msg::Scale(scale) => {
                 self.scale = scale;
                 return true;
             }
-            Msg::News(news) => {
-                self.hear(news);
+            Msg::FromWorker(message) => {
+                self.on_worker_message(message);
                 return true;
             }
             Msg::Save(as_dots) => {
@@ -143,11 +143,11 @@ impl Component for Export {
             .collect();
         let scales = SCALES.map(|scale| (scale.to_string(), format!("{scale}×")));
         let of_kind = link.callback(|place: usize| Msg::Kind(Kind::ALL[place.min(Kind::ALL.len() - 1)]));
-        let of_dress = link.callback(|place: usize| Msg::Dress(ColourScheme::ALL[place.min(2)]));
+        let of_dress = link.callback(|place: usize| Msg::SetBackground(ColourScheme::ALL[place.min(2)]));
         let of_scale = link.callback(|place: usize| Msg::Scale(SCALES[place.min(3)]));
         let none = self.drawn.is_none();
         html! {
-            <Leaf scene={scene.clone()} title={Text::ExportTitle} name="export-sheet">
+            <Modal scene={scene.clone()} title={Text::ExportTitle} name="export-sheet">
                 <div class="export">
                     <div class="export-choices">
                         { chooser(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), of_kind) }
@@ -172,7 +172,7 @@ impl Component for Export {
                     </div>
                     <div class="export-preview" data-dress={self.colour_scheme.key()} data-testid="export-preview" aria-busy={none.to_string()}>{ self.preview(scene) }</div>
                 </div>
-            </Leaf>
+            </Modal>
         }
     }
 }
@@ -194,7 +194,7 @@ impl Export {
     /// Asks the worker for something; it is fetched when it is first asked.
     fn order(&mut self, cx: &Context<Self>, what: &str, wanted: ExportPurpose) {
         let job = Job::Write(self.asked(cx, what));
-        match Background::ask_in(&mut self.background, &job, &cx.link().callback(Msg::News)) {
+        match Background::ask_in(&mut self.background, &job, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => {
                 self.wanted.push_back(wanted);
                 self.problem = None;
@@ -203,8 +203,8 @@ impl Export {
         }
     }
 
-    fn hear(&mut self, news: WorkerMessage) {
-        match news {
+    fn on_worker_message(&mut self, message: WorkerMessage) {
+        match message {
             WorkerMessage::Written(text) => match self.wanted.pop_front() {
                 Some(ExportPurpose::File(Data::Database, name)) => self.problem = save::database(&text, &name).err(),
                 Some(ExportPurpose::File(_, name)) => self.problem = save::text(&text, &name).err(),

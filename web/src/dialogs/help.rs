@@ -1,7 +1,7 @@
 //! The help sheet: what the page is for, and every verb with its keys.
 
 use crate::state::Scene;
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use switchyard_picture::text::Text;
 use switchyard_picture::verbs::{ACTIONS, Group, shown};
 use yew::{Html, html};
@@ -25,7 +25,7 @@ pub fn help(scene: &Scene) -> Html {
         }
     };
     html! {
-        <Leaf scene={scene.clone()} title={Text::HelpTitle} name="help-sheet">
+        <Modal scene={scene.clone()} title={Text::HelpTitle} name="help-sheet">
             <p>{ scene.translate(Text::HelpIntro) }</p>
             <p>{ scene.translate(Text::HelpKeys) }</p>
             <p><a href="../learn/">{ scene.translate(Text::Lessons) }</a>{ ": " }{ scene.translate(Text::LessonsHint) }</p>
@@ -34,6 +34,6 @@ pub fn help(scene: &Scene) -> Html {
                 { group(Group::Node, Text::GroupNodes) }
                 { group(Group::Page, Text::GroupPage) }
             </div>
-        </Leaf>
+        </Modal>
     }
 }

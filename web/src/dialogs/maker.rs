@@ -13,7 +13,7 @@ mod offers;
 use crate::address;
 use crate::browser::{self, save};
 use crate::state::{Command, Scene};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
 use draft::{CapturedRun, Draft, Finding, Line};
 use gloo_events::EventListener;
@@ -52,7 +52,7 @@ pub enum Msg {
     /// This text is to be copied.
     Copy(String),
     /// What came of copying or saving.
-    Said(String),
+    Finished(String),
 }
 
 /// A change of the form.
@@ -93,15 +93,15 @@ impl Component for Maker {
             }
             Msg::Save => self.said = save::text(&self.yaml(), FILE).err().unwrap_or_default(),
             Msg::Copy(text) => {
-                let (is_copied, lang) = (browser::copied(&text), scene.ui.lang);
+                let (is_copied, lang) = (browser::copy(&text), scene.ui.lang);
                 cx.link().send_future(async move {
                     let is_copied = is_copied.await;
-                    Msg::Said(
+                    Msg::Finished(
                         lang.translate(if is_copied { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned(),
                     )
                 });
             }
-            Msg::Said(said) => self.said = said,
+            Msg::Finished(said) => self.said = said,
         }
         true
     }
@@ -113,13 +113,13 @@ impl Component for Maker {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         html! {
-            <Leaf scene={cx.props().clone()} title={Text::MakeTitle} name="maker-sheet">
+            <Modal scene={cx.props().clone()} title={Text::MakeTitle} name="maker-sheet">
                 <Stylesheet text={include_str!("maker/style.css")} />
                 <div class="maker">
                     <div class="maker-form">{ self.form(cx, self.draft.code.as_ref().map(|code| code_form::fields(cx, code, &self.roles))) }</div>
                     <div class="maker-result">{ self.result(cx) }</div>
                 </div>
-            </Leaf>
+            </Modal>
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Layout, Scene};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::headline::related;
 use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
@@ -35,7 +35,7 @@ pub fn menu(scene: &Scene) -> Html {
     let shows_details = Layout { shows_details: !ui.layout.shows_details, ..ui.layout };
     let look = if ui.layout.shows_details { Text::LessClose } else { Text::LookCloser };
     html! {
-        <Leaf scene={scene.clone()} title={Text::Menu} name="menu-sheet">
+        <Modal scene={scene.clone()} title={Text::Menu} name="menu-sheet">
             { related(scene) }
             { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, name)| entry(scene, key, name)) }</ul> }) }
             <ul class="menu">
@@ -48,7 +48,7 @@ pub fn menu(scene: &Scene) -> Html {
                 <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.cluster_first.to_string()} onclick={chosen(scene, Command::SetLayout(cluster_first))}>
                     { icon("protocols") }<span>{ scene.translate(Text::AlwaysCluster) }</span>{ if ui.layout.cluster_first { "✓" } else { "" } }</button></li>
             </ul>
-        </Leaf>
+        </Modal>
     }
 }
 

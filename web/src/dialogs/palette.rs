@@ -5,7 +5,7 @@
 
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene, Selected};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::{address, browser, panels};
 use js_sys::{Array, Reflect};
 use switchyard::view::Health;
@@ -150,7 +150,7 @@ impl Component for Palette {
         };
         let marked = (!self.entries.is_empty()).then(|| format!("entry-{}", self.mark));
         html! {
-            <Leaf scene={scene.clone()} title={Text::Palette} name="palette">
+            <Modal scene={scene.clone()} title={Text::Palette} name="palette">
                 <input type="text" role="combobox" aria-expanded="true" aria-autocomplete="list" aria-controls="entries" autocomplete="off"
                     aria-activedescendant={marked} aria-label={scene.translate(Text::PaletteHint)} placeholder={scene.translate(Text::PaletteHint)}
                     spellcheck="false" autofocus=true data-testid="palette-words" {oninput} {onkeydown} />
@@ -158,7 +158,7 @@ impl Component for Palette {
                     { for self.entries.iter().enumerate().map(|(place, entry)| self.entry(cx, place, entry)) }
                 </ul>
                 <p class="soft" role="status">{ scene.ui.lang.count(self.entries.len() as u64, Text::PaletteOne, Text::PaletteCount) }</p>
-            </Leaf>
+            </Modal>
         }
     }
 

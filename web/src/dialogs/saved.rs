@@ -1,5 +1,5 @@
-//! The sheet of saved runs: each with its name, what it is, and what can be done with it. What is deleted can be put back
-//! as long as the sheet lies there.
+//! The dialog of saved runs: each with its name, what it is, and what can be done with it. What is deleted can be put back
+//! as long as the dialog lies there.
 
 mod pictures;
 
@@ -9,7 +9,7 @@ use crate::state::offer::SaveCommand;
 use crate::state::saved::store::{self, Listing, StorageError};
 use crate::state::saved::{self, Entry, NAME_MAX, alive, file, import};
 use crate::state::{Command, Scene, share};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::draft::Draft;
 use crate::widgets::icons::icon;
 use crate::{address, browser};
@@ -20,7 +20,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{Component, Context, Event, Html, NodeRef, SubmitEvent, TargetCast, html};
 
-/// What the sheet is told.
+/// What the dialog is told.
 pub enum Msg {
     /// This is kept.
     Listed(Result<Listing, StorageError>),
@@ -29,7 +29,7 @@ pub enum Msg {
     /// Calls a run something.
     Rename(String, String),
     /// Saves what a tab left.
-    Take(String),
+    Keep(String),
     /// Deletes a run.
     Delete(String),
     /// It is deleted, and was this.
@@ -46,12 +46,12 @@ pub enum Msg {
     Done(Result<String, StorageError>),
 }
 
-/// The sheet.
+/// The dialog.
 pub struct Saved {
     listing: Option<Listing>,
-    trouble: Option<StorageError>,
+    error: Option<StorageError>,
     /// What was done last, in words.
-    said: String,
+    status: String,
     deleted: Vec<(Entry, String)>,
     pictures: Pictures,
     name: NodeRef,
@@ -65,8 +65,8 @@ impl Component for Saved {
         read(cx);
         Self {
             listing: None,
-            trouble: None,
-            said: String::new(),
+            error: None,
+            status: String::new(),
             deleted: Vec::new(),
             pictures: Pictures::default(),
             name: NodeRef::default(),
@@ -80,18 +80,20 @@ impl Component for Saved {
                 self.pictures.want(&listing.entries, &cx.link().callback(Msg::Drawn));
                 self.listing = Some(listing);
             }
-            Msg::Drawn(drawn) => return self.pictures.hear(drawn, cx.props(), &cx.link().callback(Msg::Drawn)),
-            Msg::Listed(Err(trouble)) => self.trouble = Some(trouble),
+            Msg::Drawn(drawn) => {
+                return self.pictures.on_drawn(drawn, cx.props(), &cx.link().callback(Msg::Drawn));
+            }
+            Msg::Listed(Err(error)) => self.error = Some(error),
             Msg::Done(done) => {
                 match done {
-                    Ok(said) => (self.said, self.trouble) = (said, None),
-                    Err(trouble) => self.trouble = Some(trouble),
+                    Ok(status) => (self.status, self.error) = (status, None),
+                    Err(error) => self.error = Some(error),
                 }
                 read(cx);
             }
             Msg::Save => self.save(cx),
             Msg::Rename(id, name) => self.rename(cx, &id, &name),
-            Msg::Take(id) => self.take(cx, &id),
+            Msg::Keep(id) => self.keep(cx, &id),
             Msg::Delete(id) => {
                 let Some(entry) = self.entry(&id).cloned() else { return false };
                 let link = cx.link().clone();
@@ -101,22 +103,22 @@ impl Component for Saved {
                     link.send_message(match (text, gone) {
                         (Ok(text), Ok(())) => Msg::Deleted(Box::new((entry, text))),
                         // What has no link any more cannot be put back, and is no loss.
-                        (Err(trouble), _) | (_, Err(trouble)) => Msg::Done(Err(trouble)),
+                        (Err(error), _) | (_, Err(error)) => Msg::Done(Err(error)),
                     });
                 });
             }
             Msg::Deleted(run) => {
-                self.said = lang.fill(Text::SavedGone, &[&named(&run.0, lang)]);
+                self.status = lang.fill(Text::SavedGone, &[&display_name(&run.0, lang)]);
                 self.deleted.push(*run);
                 read(cx);
             }
             Msg::Restore => {
                 let Some((entry, text)) = self.deleted.pop() else { return false };
-                let said = lang.fill(Text::SavedBack, &[&named(&entry, lang)]);
-                self.ask(cx, async move { store::put(&[(entry, Some(&text))]).await.map(|()| said) });
+                let status = lang.fill(Text::SavedBack, &[&display_name(&entry, lang)]);
+                self.run_then_reload(cx, async move { store::put(&[(entry, Some(&text))]).await.map(|()| status) });
             }
             Msg::Export(id) => self.export(cx, id),
-            Msg::Import(chosen) => self.ask(cx, import::read(lang, chosen)),
+            Msg::Import(chosen) => self.run_then_reload(cx, import::read(lang, chosen)),
         }
         true
     }
@@ -133,7 +135,7 @@ impl Component for Saved {
             Msg::Save
         });
         html! {
-            <Leaf scene={scene.clone()} title={Text::SavedRuns} name="saved-sheet">
+            <Modal scene={scene.clone()} title={Text::SavedRuns} name="saved-sheet">
                 <p>{ scene.translate(Text::SavedIntro) }</p>
                 <form class="stop-form" {onsubmit}>
                     <label class="field"><span>{ scene.translate(Text::SaveName) }</span>
@@ -143,11 +145,11 @@ impl Component for Saved {
                     <button class="plain main" type="submit" data-testid="save-now">{ scene.translate(Text::SaveNow) }</button>
                 </form>
                 <div class="saved-said" role="status" data-testid="saved-said">
-                    if let Some(trouble) = &self.trouble {
-                        <p class="bad">{ trouble.told(scene.ui.lang) }</p>
+                    if let Some(error) = &self.error {
+                        <p class="bad">{ error.told(scene.ui.lang) }</p>
                         <button class="plain boxed" data-testid="save-file" onclick={scene.on(Command::Saved(SaveCommand::File))}>{ scene.translate(Text::SaveFile) }</button>
-                    } else if !self.said.is_empty() {
-                        <p>{ &self.said }</p>
+                    } else if !self.status.is_empty() {
+                        <p>{ &self.status }</p>
                     }
                     if !self.deleted.is_empty() {
                         <button class="plain boxed" data-testid="restore" onclick={link.callback(|_| Msg::Restore)}>{ icon("undo") }{ scene.translate(Text::Undo) }</button>
@@ -162,9 +164,9 @@ impl Component for Saved {
                     if self.saved().next().is_some() {
                         <button class="plain boxed" data-testid="export-runs" onclick={link.callback(|_| Msg::Export(None))}>{ icon("download") }{ scene.translate(Text::ExportRuns) }</button>
                     }
-                    { database::way_back(scene) }
+                    { database::return_path(scene) }
                 </footer>
-            </Leaf>
+            </Modal>
         }
     }
 }
@@ -179,7 +181,7 @@ impl Saved {
     }
 
     /// Does something with the store, and then says so and reads it anew.
-    fn ask(&self, cx: &Context<Self>, work: impl Future<Output = Result<String, StorageError>> + 'static) {
+    fn run_then_reload(&self, cx: &Context<Self>, work: impl Future<Output = Result<String, StorageError>> + 'static) {
         let link = cx.link().clone();
         spawn_local(async move { link.send_message(Msg::Done(work.await)) });
     }
@@ -194,7 +196,7 @@ impl Saved {
         }
         let run = share::link_of(&scene.frame.session(), &scene.ui);
         let (text, emit, lang) = (run.encode(), scene.emit.clone(), scene.ui.lang);
-        self.ask(cx, async move {
+        self.run_then_reload(cx, async move {
             let name = store::save(&run, &text, &name).await?;
             emit.emit(Command::Saved(SaveCommand::Saved(Ok(name.clone()))));
             Ok(lang.fill(Text::SavedAs, &[&name]))
@@ -206,18 +208,20 @@ impl Saved {
         let lang = cx.props().ui.lang;
         let name = if name.trim().is_empty() { entry.titled(lang) } else { name.trim().to_owned() };
         let name = name.chars().take(NAME_MAX).collect::<String>();
-        let said = lang.fill(Text::SavedRenamed, &[&name]);
-        self.ask(cx, async move { store::put(&[(Entry { name, ..entry }, None)]).await.map(|()| said) });
+        let status = lang.fill(Text::SavedRenamed, &[&name]);
+        self.run_then_reload(cx, async move { store::put(&[(Entry { name, ..entry }, None)]).await.map(|()| status) });
     }
 
     /// What a tab left becomes a saved run.
-    fn take(&self, cx: &Context<Self>, id: &str) {
+    fn keep(&self, cx: &Context<Self>, id: &str) {
         let Some(entry) = self.entry(id).cloned() else { return };
         let lang = cx.props().ui.lang;
         let known: Vec<_> = self.saved().cloned().collect();
         let name = saved::free_name(&entry.titled(lang), &known);
-        let said = lang.fill(Text::SavedAs, &[&name]);
-        self.ask(cx, async move { store::put(&[(Entry { name, left: None, ..entry }, None)]).await.map(|()| said) });
+        let status = lang.fill(Text::SavedAs, &[&name]);
+        self.run_then_reload(cx, async move {
+            store::put(&[(Entry { name, left: None, ..entry }, None)]).await.map(|()| status)
+        });
     }
 
     fn export(&self, cx: &Context<Self>, id: Option<String>) {
@@ -225,7 +229,7 @@ impl Saved {
         let runs: Vec<Entry> =
             self.saved().filter(|entry| id.as_ref().is_none_or(|id| entry.id == *id)).cloned().collect();
         let alone = id.is_some();
-        self.ask(cx, async move {
+        self.run_then_reload(cx, async move {
             let mut whole = Vec::new();
             for entry in runs {
                 let text = store::link(&entry.id).await?;
@@ -266,7 +270,7 @@ impl Saved {
     fn line(&self, cx: &Context<Self>, entry: &Entry) -> Html {
         let (scene, link) = (cx.props(), cx.link());
         let lang = scene.ui.lang;
-        let (id, name) = (&entry.id, named(entry, lang));
+        let (id, name) = (&entry.id, display_name(entry, lang));
         let verb = |key: &str, text: Text, msg: fn(String) -> Msg| {
             let id = id.clone();
             let label = scene.fill(Text::BranchTells, &[&name, scene.translate(text)]);
@@ -306,7 +310,7 @@ impl Saved {
                     if saved {
                         { verb("export", Text::SaveFileShort, |id| Msg::Export(Some(id))) }
                     } else {
-                        { verb("take", Text::SaveShort, Msg::Take) }
+                        { verb("take", Text::SaveShort, Msg::Keep) }
                     }
                     { verb("delete", Text::BranchDelete, Msg::Delete) }
                 </span>
@@ -333,7 +337,7 @@ fn read(cx: &Context<Saved>) {
 }
 
 /// What a kept run is called: the state of a tab has no name of its own.
-fn named(entry: &Entry, lang: Lang) -> String {
+fn display_name(entry: &Entry, lang: Lang) -> String {
     if entry.left.is_some() || entry.name.is_empty() { entry.titled(lang) } else { entry.name.clone() }
 }
 

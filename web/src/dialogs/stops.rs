@@ -1,7 +1,7 @@
 //! The sheet of breakpoints and jumps: conditions that pause the run, and the previous and next event of a kind.
 
 use crate::state::{Command, Direction, Scene};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::icons::icon;
 use switchyard::predicate::EventCategory;
 use switchyard_picture::text::{Text, TranslateError as _};
@@ -13,7 +13,7 @@ const EXAMPLES: [&str; 6] =
     ["two leaders", "no leader", "queue of w3 > 2", "task T7 finished", "on deadline miss", "workers down >= 2"];
 
 /// What an event of this kind is called.
-pub fn happening_text(kind: EventCategory) -> Text {
+pub fn category_text(kind: EventCategory) -> Text {
     match kind {
         EventCategory::Election => Text::HappenElection,
         EventCategory::LeaderChange => Text::HappenLeaderChange,
@@ -51,7 +51,7 @@ pub fn Stops(scene: &Scene) -> Html {
     };
     let mistake = scene.ui.mistake.as_ref();
     html! {
-        <Leaf scene={scene.clone()} title={Text::Stops} name="stops-sheet">
+        <Modal scene={scene.clone()} title={Text::Stops} name="stops-sheet">
             <p>{ scene.translate(Text::StopsIntro) }</p>
             <form class="stop-form" {onsubmit}>
                 <label class="field"><span>{ scene.translate(Text::StopSentence) }</span>
@@ -80,12 +80,12 @@ pub fn Stops(scene: &Scene) -> Html {
             }
             <h3>{ scene.translate(Text::JumpTo) }</h3>
             <ul class="jumps">{ for EventCategory::ALL.map(|kind| jumps(scene, kind)) }</ul>
-        </Leaf>
+        </Modal>
     }
 }
 
 fn jumps(scene: &Scene, kind: EventCategory) -> Html {
-    let name = scene.translate(happening_text(kind));
+    let name = scene.translate(category_text(kind));
     let button = |way: Direction, text: Text, sign: &'static str, key: &str| {
         let label = scene.fill(text, &[name]);
         html! {

@@ -23,7 +23,7 @@ pub(super) struct Props {
 
 /// The container's whole story.
 #[component]
-pub(super) fn ContainerStory(props: &Props) -> Html {
+pub(super) fn ContainerTimeline(props: &Props) -> Html {
     let Props { scene, id } = props;
     let scan = use_mut_ref(|| (*id, Scan::default()));
     let mut scan = scan.borrow_mut();

@@ -88,12 +88,12 @@ impl Form<'_> {
                 { self.family(Text::AdmitFamily, &policies.admit.0, STACK_MAX, |all| Some(Input::SetAdmit(Stack(all)))) }
                 { self.family(Text::DetectFamily, policies.detector.clone().or(timeout).as_slice(), 1, |mut one| one.pop().map(Input::SetDetect)) }
                 { self.family(Text::Healing, &policies.heal.0, STACK_MAX, |all| Some(Input::SetHeal(Stack(all)))) }
-                { self.patience(policies.client.unwrap_or_default()) }
+                { self.client_settings(policies.client.unwrap_or_default()) }
             </>
         }
     }
 
-    fn patience(&self, client: Client) -> Html {
+    fn client_settings(&self, client: Client) -> Html {
         let lengths = [client.timeout, client.deadline].map(|length| Value::Duration(length.unwrap_or_default()));
         let values = lengths.into_iter().chain([client.propagate, client.cancel].map(Value::Flag));
         let field = |((label, param), value): (&'static (Text, Param), Value)| {

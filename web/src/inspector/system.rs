@@ -110,7 +110,7 @@ fn actions(scene: &Scene) -> Html {
 const MESSAGES: usize = 16;
 
 /// The most of one way, from one site to another.
-const MESSAGES_OF_A_WAY: usize = 3;
+const LINK_MESSAGES_MAX: usize = 3;
 
 /// What can be done to a replicated control plane as a whole.
 const CONTROL_VERBS: &[&str] = &[
@@ -174,7 +174,7 @@ fn messages(scene: &Scene) -> Html {
     let mut first = |message: &&MessageView| {
         let count = ways.entry((message.from, message.to)).or_default();
         *count += 1;
-        *count <= MESSAGES_OF_A_WAY
+        *count <= LINK_MESSAGES_MAX
     };
     let alive = || view.messages.iter().filter(|message| !message.lost);
     let shown: Vec<_> = alive().filter(&mut first).take(MESSAGES).collect();

@@ -25,7 +25,7 @@ pub(super) struct Props {
 
 /// The task's whole story.
 #[component]
-pub(super) fn TaskStory(props: &Props) -> Html {
+pub(super) fn TaskTimeline(props: &Props) -> Html {
     let Props { scene, id } = props;
     let scan = use_mut_ref(|| (*id, Scan::default()));
     let mut scan = scan.borrow_mut();

@@ -11,7 +11,7 @@ use switchyard::queue::{Queue, level_of};
 use switchyard::script;
 use switchyard::trace::{Candidate, CandidateId, DecisionReason, Event, EventKind, Rule, Verdict};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::{length, scripted, short, stamp};
+use switchyard_picture::numbers::{length, script_number, short, stamp};
 use switchyard_picture::text::{Lang, Text, policy_name};
 use switchyard_picture::wording::container::verdict_text;
 use switchyard_picture::wording::{incident, raft, sentence};
@@ -143,7 +143,7 @@ impl Scale {
     fn shown(self, number: i64) -> String {
         match self {
             Self::Measured(measure) => score(measure, number),
-            Self::Scripted(_) => scripted(number),
+            Self::Scripted(_) => script_number(number),
         }
     }
 

@@ -4,7 +4,7 @@
 
 use crate::dialogs::branches::{input_words, name_of, seek_on};
 use crate::shell::transport::{density, merged, sign};
-use crate::stage::yard;
+use crate::stage::scene_view;
 use crate::state::{Command, Scene, Selected, about};
 use crate::widgets::icons::icon;
 use crate::widgets::plot;
@@ -122,7 +122,7 @@ fn future(scene: &Scene, beside: &ComparedBranch, name: &str) -> Html {
                 }
             </h3>
             { strip(scene, beside) }
-            { yard(scene) }
+            { scene_view(scene) }
             <p class="narration" data-testid="narration">{ wording::narrate(&scene.frame, scene.ui.lang).text }</p>
         </section>
     }
@@ -162,14 +162,14 @@ fn differences(scene: &Scene, names: &[String; 2]) -> Html {
         <section class="differences" aria-label={scene.translate(Text::CompareFigures)}>
             <h3>{ scene.translate(Text::CompareFigures) }</h3>
             <ul class="gaps">{ for contrast.figures.iter().map(|figure| gap(scene, figure, names)) }</ul>
-            { told_of(scene, Text::CompareNodes, nodes, contrast.control.len() + contrast.workers.len()) }
-            { told_of(scene, Text::CompareTasks, tasks, contrast.tasks.len()) }
+            { name_list(scene, Text::CompareNodes, nodes, contrast.control.len() + contrast.workers.len()) }
+            { name_list(scene, Text::CompareTasks, tasks, contrast.tasks.len()) }
         </section>
     }
 }
 
 /// The names of the first of `count` things, and how many more there are; nothing when there are none.
-fn told_of(scene: &Scene, what: Text, names: Vec<String>, count: usize) -> Html {
+fn name_list(scene: &Scene, what: Text, names: Vec<String>, count: usize) -> Html {
     if names.is_empty() {
         return html! {};
     }
@@ -191,7 +191,7 @@ fn gap(scene: &Scene, figure: &Differs, names: &[String; 2]) -> Html {
     };
     html! {
         <li key={figure.figure} data-testid="figure-differs">
-            <span class="soft">{ figure_name(scene, figure.figure) }</span>
+            <span class="soft">{ metric_name(scene, figure.figure) }</span>
             { for [figure.here, figure.there].into_iter().enumerate().map(|(place, of)| html! {
                 <>{ letter(place) }<span class="unseen">{ format!("{}: ", names[place]) }</span><b>{ value(of) }</b></>
             }) }
@@ -201,7 +201,7 @@ fn gap(scene: &Scene, figure: &Differs, names: &[String; 2]) -> Html {
 }
 
 /// The figure in the page's words, where it has some; else as scenarios spell it.
-fn figure_name(scene: &Scene, figure: &'static str) -> Html {
+fn metric_name(scene: &Scene, figure: &'static str) -> Html {
     let text = match figure {
         "control.term" => Text::FigTerm,
         "control.offices" => Text::FigOffices,

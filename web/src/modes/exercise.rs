@@ -3,7 +3,7 @@
 //! What is done is graded when it is done, to the end of the run (`Exercise::grade`), and each goal is ticked when the
 //! moment at which it is reached has come. The completion code comes with the last tick.
 
-mod deeds;
+mod allowed_inputs;
 mod prediction;
 
 use crate::state::exercise::{Mark, Task};
@@ -54,7 +54,7 @@ pub fn beside(scene: &Scene, task: &Task) -> Html {
                 { solved(scene, Text::Solved, code) }
             } else {
                 if let Some(foul) = foul { <p class="bad" role="status" data-testid="task-foul">{ foul }</p> }
-                { deeds::deeds(scene, exercise, task.inputs.len()) }
+                { allowed_inputs::deeds(scene, exercise, task.inputs.len()) }
                 <div class="hints">
                     { for file.hints.iter().map(|hint| html! { <details><summary>{ scene.translate(Text::TaskHint) }</summary><p>{ hint.say(tag) }</p></details> }) }
                 </div>
@@ -101,7 +101,7 @@ fn student(scene: &Scene, task: &Task) -> Html {
 fn solved(scene: &Scene, heading: Text, code: &str) -> Html {
     let (emit, lang, text) = (scene.emit.clone(), scene.ui.lang, code.to_owned());
     let copy = move |_| {
-        let (emit, is_copied) = (emit.clone(), browser::copied(&text));
+        let (emit, is_copied) = (emit.clone(), browser::copy(&text));
         spawn_local(async move {
             let is_copied = is_copied.await || browser::select_and_copy(".solved code").is_some();
             emit.emit(Command::ShowNote(lang.translate(if is_copied {

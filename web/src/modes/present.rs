@@ -11,7 +11,7 @@ use crate::shell::topbar::title;
 use crate::shell::transport::{merged, sign};
 use crate::stage::caption::Caption;
 use crate::stage::picture::picture;
-use crate::stage::yard;
+use crate::stage::scene_view;
 use crate::state::action::ActionContext;
 use crate::state::present::{Present, PresentRequest};
 use crate::state::{Command, Scene};
@@ -39,7 +39,7 @@ use yew::{Callback, Html, html};
 const CHART_WIDTH: f64 = 640.0;
 
 /// Sizes that only this mode has: fetched when it begins.
-const SHEET: &str = include_str!("present/style.css");
+const STYLESHEET: &str = include_str!("present/style.css");
 /// Marks that are nearer than this part of the course become one.
 const NEAR: f64 = 0.025;
 
@@ -53,11 +53,11 @@ pub fn present(scene: &Scene, present: Present) -> Html {
     let view = &scene.frame.view;
     html! {
         <>
-            <Stylesheet text={SHEET} />
+            <Stylesheet text={STYLESHEET} />
             <main class="parts">
                 <div class="said" aria-live="polite">{ said }</div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
-                    if has_picture { { picture(scene) } } else if scene.frame.protocols.is_empty() { { yard(scene) } } else { { rings(scene) } }
+                    if has_picture { { picture(scene) } } else if scene.frame.protocols.is_empty() { { scene_view(scene) } } else { { rings(scene) } }
                     if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW {
                         // Who runs when is what such a run is about.
                         <div class="chart-wide" ~style={format!("zoom:{}", decimal(browser::width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>
@@ -94,7 +94,7 @@ fn question(scene: &Scene) -> StageCaption {
     // What happens on the way to the answer stands below the question.
     let ask = |said: String| {
         let since = cue.map_or(Time::ZERO, |cue| cue.at);
-        let more = if frame.view.now > since { on_the_way(frame, lang) } else { String::new() };
+        let more = if frame.view.now > since { leadership_changes(frame, lang) } else { String::new() };
         StageCaption { said, more }
     };
     let name = |seq: Seq| trace.get(seq).map_or_else(String::new, |event| wording::site(frame, lang, event.site));
@@ -142,7 +142,7 @@ fn question(scene: &Scene) -> StageCaption {
 }
 
 /// What happened to the leadership since it was asked about.
-fn on_the_way(frame: &Frame, lang: Lang) -> String {
+fn leadership_changes(frame: &Frame, lang: Lang) -> String {
     let Some(StageCaption { said, more }) = story(frame, lang) else { return told(frame, lang).said };
     // The crash itself is in the question: what it means is not.
     let crashed = frame.view.control.iter().any(|node| said == lang.fill(Text::StoryCrashed, &[&node.name]));

@@ -22,7 +22,7 @@ use switchyard_picture::layout::protocols::{self, Cell, Row};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-const SHEET: &str = include_str!("protocols/style.css");
+const STYLESHEET: &str = include_str!("protocols/style.css");
 
 /// The view.
 pub fn protocols(scene: &Scene) -> Html {
@@ -32,7 +32,7 @@ pub fn protocols(scene: &Scene) -> Html {
     let log_of = node
         .map_or_else(|| scene.translate(Text::LeadersLog).to_owned(), |node| scene.fill(Text::LogOf, &[&node.name]));
     let log = |lane: &Frame| {
-        lane::log(lane, lang, node.map_or_else(|| protocols::foremost(lane), |node| lane.replica(node.id)))
+        lane::log(lane, lang, node.map_or_else(|| protocols::most_advanced(lane), |node| lane.replica(node.id)))
     };
     let logs = html! { <tr><th scope="row">{ log_of }</th>{ for lanes.iter().map(log) }</tr> };
     let costs = protocols::costs(lanes, lang);
@@ -67,7 +67,7 @@ pub fn rings(scene: &Scene) -> Html {
     let names = protocols::names(&scene.frame.protocols, scene.ui.lang);
     let lanes = scene.frame.protocols.iter().zip(names).enumerate();
     let cards = lanes.map(|(place, (lane, name))| lane::card(scene, place, lane, name));
-    html! { <div class="protocol-lanes" id="yard"><Stylesheet text={SHEET} />{ for cards }</div> }
+    html! { <div class="protocol-lanes" id="yard"><Stylesheet text={STYLESHEET} />{ for cards }</div> }
 }
 
 fn selected(scene: &Scene) -> Option<&ControlView> {

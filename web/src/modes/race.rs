@@ -20,7 +20,7 @@ use switchyard::clock::Time;
 use switchyard::race::{Work, shortfalls};
 use switchyard_picture::chart::gantt::{Row, Window, rows};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::race::{LEAST, LaneMoment, MOST};
+use switchyard_picture::race::{LEAST, LaneState, MOST};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
@@ -81,7 +81,7 @@ struct SharedAxes {
 }
 
 impl SharedAxes {
-    fn of(frame: &Frame, lanes: &[LaneMoment]) -> Self {
+    fn of(frame: &Frame, lanes: &[LaneState]) -> Self {
         let known = lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
         let most = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
         let now = lanes.first().map_or(Time::ZERO, |lane| lane.view.now);
@@ -96,7 +96,7 @@ impl SharedAxes {
 }
 
 fn lanes(scene: &Scene, race: &Race) -> Html {
-    let lanes: Rc<[LaneMoment]> = scene.frame.lanes.clone().unwrap_or_else(|| Rc::new([]));
+    let lanes: Rc<[LaneState]> = scene.frame.lanes.clone().unwrap_or_else(|| Rc::new([]));
     let course = SharedAxes::of(&scene.frame, &lanes);
     let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::of(&lane.view)).collect::<Vec<_>>());
     let table = metrics::table(scene, &lanes, &shortfalls);

@@ -22,14 +22,14 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo};
 
-const SHEET: &str = include_str!("script/style.css");
+const STYLESHEET: &str = include_str!("script/style.css");
 
 /// How many printed lines the editor shows.
 const PRINTED_LINES: usize = 50;
 
 /// The desk.
-pub fn desk(scene: &Scene, writing: &EditorState) -> Html {
-    html! { <Desk scene={scene.clone()} writing={writing.clone()} /> }
+pub fn editor(scene: &Scene, writing: &EditorState) -> Html {
+    html! { <Editor scene={scene.clone()} writing={writing.clone()} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -39,7 +39,7 @@ struct Props {
 }
 
 #[component]
-fn Desk(Props { scene, writing }: &Props) -> Html {
+fn Editor(Props { scene, writing }: &Props) -> Html {
     let role = writing.role;
     let script = scene.frame.session().scenario().policies.script(role).cloned();
     let sliders = use_memo((role, script.clone()), |(role, script)| {
@@ -48,7 +48,7 @@ fn Desk(Props { scene, writing }: &Props) -> Html {
     let task = scene.ui.task.as_ref();
     html! {
         <div class="desk" data-testid="desk">
-            <Stylesheet text={SHEET} />
+            <Stylesheet text={STYLESHEET} />
             <header class="desk-head">
                 if let Some(task) = task {
                     <p class="desk-task" data-testid="lead">{ task.assignment.file().task.say(scene.ui.lang.tag()) }</p>
@@ -60,7 +60,7 @@ fn Desk(Props { scene, writing }: &Props) -> Html {
                 }
             </header>
             <div class="desk-side">
-                { editor(scene, writing, script.as_ref(), &sliders) }
+                { code_editor(scene, writing, script.as_ref(), &sliders) }
                 { names::names(scene, role, &sliders) }
             </div>
             { stage(scene) }
@@ -73,7 +73,7 @@ fn Desk(Props { scene, writing }: &Props) -> Html {
     }
 }
 
-fn editor(scene: &Scene, writing: &EditorState, script: Option<&Script>, sliders: &[Slider]) -> Html {
+fn code_editor(scene: &Scene, writing: &EditorState, script: Option<&Script>, sliders: &[Slider]) -> Html {
     let halt = scene.frame.session().world().script_fault().filter(|halt| halt.role == writing.role).cloned();
     let (fault, stopped) = match &writing.status {
         Status::Faulty(fault) => (Some(fault.clone()), None),

@@ -101,7 +101,7 @@ impl Component for SpaceTime {
             zoom,
             aim: None,
             held: false,
-            still: browser::motion_is_unwelcome(),
+            still: browser::prefers_reduced_motion(),
         };
         lanes.follow(cx.props());
         lanes

@@ -42,7 +42,7 @@ impl Announcer {
         let session = frame.session();
         let chosen = if frame.playing && from <= view.next {
             let new = session.trace().since(from).take_while(|event| event.seq < view.next);
-            new.for_each(|event| self.hear(event));
+            new.for_each(|event| self.on_event(event));
             self.choose(now_ms)
         } else if played && !frame.playing {
             self.best.take().map(|best| best.1)
@@ -59,7 +59,7 @@ impl Announcer {
     }
 
     /// One more event.
-    fn hear(&mut self, event: &Event) {
+    fn on_event(&mut self, event: &Event) {
         let weight = weight(&event.kind);
         if weight > 0 && self.best.is_none_or(|best| weight >= best.0) {
             self.best = Some((weight, event.seq));
@@ -113,7 +113,7 @@ mod tests {
         for (frame, kinds) in frames.iter().enumerate() {
             for kind in *kinds {
                 let site = Site::Control(ReplicaId(0));
-                announcer.hear(&Event { seq: Seq(seq), at: Time(0), site, cause: None, kind: kind.clone() });
+                announcer.on_event(&Event { seq: Seq(seq), at: Time(0), site, cause: None, kind: kind.clone() });
                 seq += 1;
             }
             let now = frame as u64 * 100;

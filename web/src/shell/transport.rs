@@ -23,7 +23,7 @@ const MARK_PX: f64 = 32.0;
 /// The most leaders that the rail shows.
 const LEADERS: usize = 200;
 /// A mark names at most so many events.
-const MARKS_TOLD: usize = 6;
+const NAMED_EVENTS_MAX: usize = 6;
 
 /// The transport.
 pub fn transport(scene: &Scene) -> Html {
@@ -74,14 +74,14 @@ fn speed(scene: &Scene) -> Html {
     let speed = scene.frame.chosen_speed;
     let slowed = scene.frame.speed < speed;
     let oninput = scene.emit.reform(|event: InputEvent| {
-        let rung = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
-        Command::SetSpeed(Speed::at(rung.unwrap_or_else(|| Speed::default().rung())))
+        let index = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
+        Command::SetSpeed(Speed::at(index.unwrap_or_else(|| Speed::default().index())))
     });
     html! {
         <label class="speed" title={scene.translate(Text::Speed)}>
             <span data-testid="speed">{ scene.frame.speed.label() }</span>
             if slowed { <small>{ scene.translate(Text::SlowedDown) }</small> }
-            <input type="range" min="0" max={Speed::FASTEST.to_string()} step="1" value={speed.rung().to_string()}
+            <input type="range" min="0" max={Speed::FASTEST.to_string()} step="1" value={speed.index().to_string()}
                 aria-label={scene.translate(Text::Speed)} aria-valuetext={speed.label()} {oninput} />
         </label>
     }
@@ -110,7 +110,7 @@ fn timeline(scene: &Scene) -> Html {
                     html! { <i class={term_class(term)} ~style={format!("left:{}%;width:{}%", decimal(share(from), 2), decimal(width.max(0.0), 2))}></i> }
                 }) }
             </div>
-            { for merged(frame.timeline.notable(), reach.0 as f64 * MARK_PX / browser::rail_px()).map(|group| {
+            { for merged(frame.timeline.notable(), reach.0 as f64 * MARK_PX / browser::timeline_px()).map(|group| {
                 let (class, sign) = sign(group);
                 let count = (group.len() > 1).then(|| group.len().to_string());
                 html! {
@@ -156,12 +156,12 @@ pub(crate) fn sign(group: &[TimelineMark]) -> (&'static str, &'static str) {
 /// What a group of marks stands for, a line for each; long groups end with how many more there are.
 fn describe_marks(scene: &Scene, group: &[TimelineMark]) -> String {
     let session = scene.frame.session();
-    let events = group.iter().take(MARKS_TOLD).filter_map(|notable| session.trace().get(notable.seq));
+    let events = group.iter().take(NAMED_EVENTS_MAX).filter_map(|notable| session.trace().get(notable.seq));
     let mut lines: Vec<_> = events
         .map(|event| format!("{} {}", stamp(event.at), wording::sentence(&scene.frame, scene.ui.lang, event)))
         .collect();
-    if group.len() > MARKS_TOLD {
-        lines.push(scene.fill(Text::AndMore, &[&(group.len() - MARKS_TOLD).to_string()]));
+    if group.len() > NAMED_EVENTS_MAX {
+        lines.push(scene.fill(Text::AndMore, &[&(group.len() - NAMED_EVENTS_MAX).to_string()]));
     }
     lines.join("\n")
 }

@@ -58,7 +58,7 @@ fn over_the_map(plan: &Plan, side: Side, message: &MessageView, frame: Rect, til
         _ => return None,
     };
     let tile = tiles.centre(side, node, frame)?;
-    let post = plan.places.get(&other).copied().unwrap_or(plan.hub).disc_rim(tile);
+    let post = plan.places.get(&other).copied().unwrap_or(plan.hub).disc_border(tile);
     Some(if outward { [post, tile] } else { [tile, post] })
 }
 
@@ -94,9 +94,9 @@ impl Painter {
     pub fn collect(&mut self, document: &Document) {
         let known = std::mem::take(&mut self.runs);
         self.arcs.clear();
-        let Some(yard) = self.element(document, "yard") else { return };
-        self.collect_arcs(&yard);
-        let Ok(found) = yard.query_selector_all("[data-run]") else { return };
+        let Some(scene_view) = self.element(document, "yard") else { return };
+        self.collect_arcs(&scene_view);
+        let Ok(found) = scene_view.query_selector_all("[data-run]") else { return };
         for place in 0..found.length() {
             let Some(bar) = found.get(place).and_then(|node| node.dyn_into::<HtmlElement>().ok()) else { continue };
             let Some(mark) = bar.get_attribute("data-run") else { continue };
@@ -115,8 +115,8 @@ impl Painter {
         document.get_element_by_id(&self.side.id(name))
     }
 
-    fn collect_arcs(&mut self, yard: &Element) {
-        let Ok(found) = yard.query_selector_all("[data-timer]") else { return };
+    fn collect_arcs(&mut self, scene_view: &Element) {
+        let Ok(found) = scene_view.query_selector_all("[data-timer]") else { return };
         for place in 0..found.length() {
             let Some(circle) = found.get(place).and_then(|node| node.dyn_into::<Element>().ok()) else { continue };
             if let Some(node) = circle.get_attribute("data-timer").and_then(|number| number.parse().ok()) {
@@ -127,22 +127,22 @@ impl Painter {
 
     /// Measures where things stand, and lays the tracks. To be called when the layout may have changed.
     pub fn measure(&mut self, document: &Document) {
-        self.still = browser::motion_is_unwelcome();
+        self.still = browser::prefers_reduced_motion();
         self.tracks.clear();
         self.swarm = None;
         self.plan = Plan::default();
-        let Some(yard) = self.element(document, "yard") else { return };
-        let Some((gateway, hub)) = rect(&yard, "gateway").zip(rect(&yard, "hub")) else { return };
+        let Some(scene_view) = self.element(document, "yard") else { return };
+        let Some((gateway, hub)) = rect(&scene_view, "gateway").zip(rect(&scene_view, "hub")) else { return };
         let shown = gateway.width > 0.0;
         // `collect` would bring a sort and a second way to build a tree into the page.
-        let mut places: BTreeMap<_, _> = sites(&yard).into_iter().gather();
+        let mut places: BTreeMap<_, _> = sites(&scene_view).into_iter().gather();
         let mut clients = places.iter().filter(|(site, _)| matches!(site, Site::Client(_))).map(|(_, place)| place.x);
         let first = clients.next();
         let in_column = clients.all(|x| first.is_some_and(|first| (x - first).abs() < 1.0));
         if shown {
             places.insert(Site::Gateway, gateway);
         }
-        self.plan = Plan { places, hub, grid: rect(&yard, "grid").unwrap_or_default(), in_column };
+        self.plan = Plan { places, hub, grid: rect(&scene_view, "grid").unwrap_or_default(), in_column };
         if let Some(path) = self.element(document, "rails") {
             write(&path, "d", &self.plan.rails());
         }
@@ -152,8 +152,11 @@ impl Painter {
             let edge = (!each && self.plan.grid.width > 0.0).then(|| geometry::straight(hub, self.plan.grid).path());
             write(&path, "d", &edge.unwrap_or_default());
         }
-        self.swarm =
-            yard.query_selector(".map-frame").ok().flatten().and_then(|map| Swarm::over(&yard, within(&yard, &map)));
+        self.swarm = scene_view
+            .query_selector(".map-frame")
+            .ok()
+            .flatten()
+            .and_then(|map| Swarm::over(&scene_view, within(&scene_view, &map)));
         self.dots.iter_mut().for_each(Dot::lift);
     }
 
@@ -288,8 +291,8 @@ fn slide(marker: Option<Element>, share: f64) {
 }
 
 /// Every client and worker on the stage, and where it stands.
-fn sites(yard: &Element) -> Vec<(Site, Rect)> {
-    let Ok(found) = yard.query_selector_all("[data-site]") else { return Vec::new() };
+fn sites(scene_view: &Element) -> Vec<(Site, Rect)> {
+    let Ok(found) = scene_view.query_selector_all("[data-site]") else { return Vec::new() };
     let elements = (0..found.length()).filter_map(|place| found.get(place)?.dyn_into::<Element>().ok());
     elements
         .filter_map(|element| {
@@ -301,19 +304,19 @@ fn sites(yard: &Element) -> Vec<(Site, Rect)> {
                 "control" => Site::Control(ReplicaId(number.parse().ok()?)),
                 _ => return None,
             };
-            Some((site, within(yard, &element)))
+            Some((site, within(scene_view, &element)))
         })
         .collect()
 }
 
-fn rect(yard: &Element, site: &str) -> Option<Rect> {
-    let element = yard.query_selector(&format!("[data-site='{site}']")).ok()??;
-    Some(within(yard, &element))
+fn rect(scene_view: &Element, site: &str) -> Option<Rect> {
+    let element = scene_view.query_selector(&format!("[data-site='{site}']")).ok()??;
+    Some(within(scene_view, &element))
 }
 
-fn within(yard: &Element, element: &Element) -> Rect {
-    let (outer, inner) = (yard.get_bounding_client_rect(), element.get_bounding_client_rect());
-    let (right, down) = (f64::from(yard.scroll_left()), f64::from(yard.scroll_top()));
+fn within(scene_view: &Element, element: &Element) -> Rect {
+    let (outer, inner) = (scene_view.get_bounding_client_rect(), element.get_bounding_client_rect());
+    let (right, down) = (f64::from(scene_view.scroll_left()), f64::from(scene_view.scroll_top()));
     Rect {
         x: inner.x() - outer.x() + right,
         y: inner.y() - outer.y() + down,

@@ -1,11 +1,11 @@
 //! The picture of a scenario's subject on the stage. Yew makes its box; a [`PicturePainter`] draws into it for every animation frame.
 
-use super::rove;
+use super::roving_focus;
 use crate::browser;
 use crate::state::{Command, Scene, Selected, Ui, about};
 use crate::widgets::mirror::{Mirrored, mirror};
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard_diagram::svg::{Colour, Element, FACE, SvgBuilder, number};
+use switchyard_diagram::svg::{Colour, Element, FONT_FAMILY, SvgBuilder, number};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::subject::{Canvas, ClickAction, Picture};
 use switchyard_picture::text::Text;
@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element as Dom, Event};
 use yew::{FocusEvent, Html, KeyboardEvent, MouseEvent, html};
 
-const SHEET: &str = include_str!("picture/style.css");
+const STYLESHEET: &str = include_str!("picture/style.css");
 /// The largest room that a picture is laid out for; in more it is magnified, as it is for the last row of a lecture hall.
 const LARGEST: [f64; 2] = [1_400.0, 560.0];
 const LARGEST_PRESENTED: [f64; 2] = [940.0, 380.0];
@@ -34,13 +34,13 @@ pub fn picture(scene: &Scene) -> Html {
                 }
                 pressed.emit(command);
             }
-            None => rove::keys(event),
+            None => roving_focus::keys(event),
         };
     html! {
         <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.subject.key()} data-group="" {onclick} {onkeydown}
-            onfocusin={|event: FocusEvent| rove::note_focus(&event)}>
-            <Stylesheet text={SHEET} />
-            <svg id="drawing" role="group" aria-label={scene.translate(Text::Picture)} font-family={FACE} />
+            onfocusin={|event: FocusEvent| roving_focus::note_focus(&event)}>
+            <Stylesheet text={STYLESHEET} />
+            <svg id="drawing" role="group" aria-label={scene.translate(Text::Picture)} font-family={FONT_FAMILY} />
             <p class="unseen" id="description" data-testid="description"></p>
         </div>
     }
@@ -126,7 +126,7 @@ fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
         };
         add("role", "button");
         add("data-member", "");
-        add("tabindex", rove::tabindex(std::mem::take(is_first)));
+        add("tabindex", roving_focus::tabindex(std::mem::take(is_first)));
         if let Some(subject) = selected(touch) {
             add("data-about", &about(subject).unwrap_or_default());
             add("aria-pressed", if subject == chosen { "true" } else { "false" });

@@ -7,7 +7,7 @@
 
 use super::dot::coordinate;
 use super::parts::inspect;
-use super::rove;
+use super::roving_focus;
 use crate::state::{Command, Scene, Selected, about};
 use crate::widgets::glossary::TERM;
 use switchyard::consensus::Role;
@@ -29,14 +29,14 @@ pub fn ring(scene: &Scene) -> Html {
     let count = nodes.len();
     let words = scene.words();
     let leader = scene.frame.leader().map(|leader| Selected::Replica(leader.id));
-    let stop = rove::stop(&scene.ui, nodes.iter().map(|node| Selected::Replica(node.id)), leader);
+    let stop = roving_focus::stop(&scene.ui, nodes.iter().map(|node| Selected::Replica(node.id)), leader);
     html! {
-        <div class={classes!("ring", (count > 5).then_some("crowded"))} data-testid="ring" data-group="" onkeydown={rove::keys}>
+        <div class={classes!("ring", (count > 5).then_some("crowded"))} data-testid="ring" data-group="" onkeydown={roving_focus::keys}>
             <div class="hub" data-site="hub"></div>
             { mesh(&scene.frame.view) }
             <div class="middle">{ middle(scene) }</div>
             { for nodes.iter().enumerate().map(|(place, node)| html! {
-                <Glyph key={node.id.0} seat={ControlNodeModel::of(node, nodes, words)} {place} {count} {words}
+                <Glyph key={node.id.0} model={ControlNodeModel::of(node, nodes, words)} {place} {count} {words}
                     differs={scene.frame.contrast.control.contains(&node.id)} side={scene.frame.side}
                     chosen={scene.ui.subject == Selected::Replica(node.id)} stop={stop == Some(Selected::Replica(node.id))} emit={scene.emit.clone()} />
             }) }
@@ -81,10 +81,10 @@ fn mesh(view: &View) -> Html {
         let parts = if count < 3 { vec![line] } else { cuts::spared(line) };
         html! { <path class="rift" data-testid="rift" d={parts.into_iter().map(part).collect::<String>()} /> }
     };
-    let rifts = cuts::rifts(&groups);
+    let partition_lines = cuts::partition_lines(&groups);
     html! {
         <svg class="mesh" viewBox="0 0 100 100" aria-hidden="true">
-            { for pairs.map(line) }{ for rifts.into_iter().map(rift) }
+            { for pairs.map(line) }{ for partition_lines.into_iter().map(rift) }
         </svg>
     }
 }
@@ -96,7 +96,7 @@ fn middle(scene: &Scene) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct Props {
-    seat: ControlNodeModel,
+    model: ControlNodeModel,
     place: usize,
     count: usize,
     words: Vocabulary,
@@ -111,40 +111,40 @@ struct Props {
 /// One node of the ring.
 #[component]
 fn Glyph(props: &Props) -> Html {
-    let Props { seat, place, count, words, chosen, stop, differs, side: stage, emit } = props;
+    let Props { model, place, count, words, chosen, stop, differs, side: stage, emit } = props;
     let [x, y] = seat_at(*place, *count);
-    let id = seat.id;
+    let id = model.id;
     let subject = Selected::Replica(id);
-    let hold = rove::hold(emit, subject);
-    let (lang, role) = (words.lang, seat.part);
-    let (health, condition) = seat.condition();
+    let hold = roving_focus::hold(emit, subject);
+    let (lang, role) = (words.lang, model.part);
+    let (health, condition) = model.condition();
     let state = condition.map_or(role, |text| lang.translate(text));
     let rest = if condition.is_some() { role } else { lang.translate(Text::Up) };
-    let rest = words.fill(Text::ReplicaLabel, &[&seat.period, rest]);
+    let rest = words.fill(Text::ReplicaLabel, &[&model.period, rest]);
     let side = side_of([x, y]);
     html! {
-        <button class={classes!("seat", side, seat.shape(), health, term_class(seat.term), seat.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
+        <button class={classes!("seat", side, model.shape(), health, term_class(model.term), model.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
             ~style={format!("left:{}%;top:{}%", numbers::decimal(x, 2), numbers::decimal(y, 2))}
-            data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", seat.name)} data-role={seat.shape()}
-            data-health={health} data-term={seat.period.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
-            tabindex={rove::tabindex(*stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={inspect(emit, subject)}>
+            data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", model.name)} data-role={model.shape()}
+            data-health={health} data-term={model.period.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
+            tabindex={roving_focus::tabindex(*stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={inspect(emit, subject)}>
             <svg viewBox="0 0 80 80" aria-hidden="true">
                 <circle class="rim" cx="40" cy="40" r="36" />
-                if seat.timed {
+                if model.timed {
                     <circle class="timer" data-timer={id.0.to_string()} cx="40" cy="40" r="36" pathLength="1000"
                         transform="rotate(-90 40 40)" />
                 }
-                { body(seat) }
-                { for seat.ballots.iter().map(|ballot| dot(ballot, *place, *count)) }
-                <text x="40" y="41">{ &seat.period }</text>
-                if seat.role == Role::Leader && seat.health != Health::Crashed {
+                { body(model) }
+                { for model.ballots.iter().map(|ballot| dot(ballot, *place, *count)) }
+                <text x="40" y="41">{ &model.period }</text>
+                if model.role == Role::Leader && model.health != Health::Crashed {
                     <path class="crown" d={CROWN} />
                 }
-                if seat.health == Health::Crashed {
+                if model.health == Health::Crashed {
                     <g class="badge"><circle cx="64" cy="16" r="10" /><path d="M60 12l8 8M68 12l-8 8" /></g>
                 }
             </svg>
-            <span class="seat-name">{ &seat.name }{ " " }<small>{ state }</small></span><span class="unseen">{ rest }if *differs { { ", " }{ lang.translate(Text::Differs) } }</span>
+            <span class="seat-name">{ &model.name }{ " " }<small>{ state }</small></span><span class="unseen">{ rest }if *differs { { ", " }{ lang.translate(Text::Differs) } }</span>
         </button>
     }
 }
@@ -171,8 +171,8 @@ pub fn legend(scene: &Scene) -> Html {
     }
 }
 
-fn body(seat: &ControlNodeModel) -> Html {
-    match seat.shape() {
+fn body(model: &ControlNodeModel) -> Html {
+    match model.shape() {
         "learner" => html! { <rect class="body" x="15" y="15" width="50" height="50" rx="12" /> },
         _ => html! { <circle class="body" cx="40" cy="40" r="29" /> },
     }

@@ -24,11 +24,11 @@ pub(super) struct Swarm {
 
 impl Swarm {
     /// Over all of the yard; `None` where there is no map in sight.
-    pub(super) fn over(yard: &Element, frame: Rect) -> Option<Self> {
+    pub(super) fn over(scene_view: &Element, frame: Rect) -> Option<Self> {
         if frame.width <= 0.0 {
             return None;
         }
-        let canvas: HtmlCanvasElement = yard.query_selector(".swarm").ok()??.dyn_into().ok()?;
+        let canvas: HtmlCanvasElement = scene_view.query_selector(".swarm").ok()??.dyn_into().ok()?;
         // As large as what can be scrolled to, which the canvas itself must not add to.
         let size = |width: i32, height: i32| {
             let style = canvas.style();
@@ -36,7 +36,7 @@ impl Swarm {
             width.and(style.set_property("height", &format!("{height}px"))).ok()
         };
         size(0, 0)?;
-        let (width, height) = (yard.scroll_width(), yard.scroll_height());
+        let (width, height) = (scene_view.scroll_width(), scene_view.scroll_height());
         size(width, height)?;
         let (pen, _) = batch::pen(&canvas, f64::from(width), f64::from(height))?;
         pen.set_line_width(LINE);

@@ -4,7 +4,7 @@
 //! of a run give the same face again, and then nothing is drawn.
 
 use super::parts::{cut_mark, inspect};
-use super::rove;
+use super::roving_focus;
 use crate::state::{Command, Selected, about};
 use switchyard_picture::frame::Side;
 use switchyard_picture::layout::card::{WorkerModel, crate_class};
@@ -32,7 +32,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
     let (condition, condition_text) = face.condition();
     let look = |subject| emit.reform(move |_: MouseEvent| Command::Select(subject));
     let subject = Selected::Worker(face.id);
-    let hold = rove::hold(emit, subject);
+    let hold = roving_focus::hold(emit, subject);
     let mut label = lang.fill(
         Text::WorkerLabel,
         &[
@@ -53,7 +53,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             ~style={format!("--busy:{}%", face.busy)}>
             <button class="card-name" aria-label={label} aria-pressed={chosen.to_string()}
                 data-testid={format!("worker-{}", face.name)} data-health={condition} id={side.id(&format!("at-worker-{}", face.id.0))} data-member=""
-                tabindex={rove::tabindex(*stop)} onfocus={hold} onclick={inspect(emit, subject)}>
+                tabindex={roving_focus::tabindex(*stop)} onfocus={hold} onclick={inspect(emit, subject)}>
                 { &face.name }
             </button>
             <span class="card-state">{ state }{ cut_mark(face.cut.as_deref()) }</span>

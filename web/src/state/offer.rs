@@ -24,9 +24,9 @@ pub enum SaveCommand {
     /// What the page shows is what the tab with this number kept.
     Adopt(String),
     /// Takes the runs of a file among those that are saved.
-    Bring(String, Vec<u8>),
+    Import(String, Vec<u8>),
     /// Says something.
-    Say(String),
+    Notify(String),
     /// Says what went wrong.
     Fail(String, String),
 }

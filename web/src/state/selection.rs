@@ -28,7 +28,7 @@ impl Selection {
     /// The style of everything that is about what is selected.
     pub fn style(&self) -> String {
         const OUTLINED: [&str; 7] = [".chip", ".first", ".run", ".crate", ".pod", ".cell", ".reign"];
-        const WASHED: [&str; 6] = [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
+        const HIGHLIGHTED: [&str; 6] = [".event", "tr", ".who", ".lane", ".gantt-names span", ".spacetime-names span"];
         let mut style = String::new();
         for word in self.words() {
             let all = |families: &[&str]| {
@@ -39,7 +39,7 @@ impl Selection {
                 "{}{{outline:2px solid var(--accent)!important;outline-offset:1px}}",
                 all(&OUTLINED)
             ));
-            style.push_str(&format!("{}{{background:var(--accent-wash)}}", all(&WASHED)));
+            style.push_str(&format!("{}{{background:var(--accent-wash)}}", all(&HIGHLIGHTED)));
             style.push_str(&format!("{}{{stroke:var(--ink);stroke-width:2}}", all(&[".span"])));
         }
         style

@@ -11,7 +11,7 @@ use yew::Callback;
 #[derive(Clone, Default)]
 pub struct Tiles {
     /// Of each stage.
-    laid: [Rc<RefCell<TileLayout>>; 2],
+    layouts: [Rc<RefCell<TileLayout>>; 2],
     moved: Callback<()>,
 }
 
@@ -26,14 +26,14 @@ struct TileLayout {
 
 impl PartialEq for Tiles {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.laid[0], &other.laid[0])
+        Rc::ptr_eq(&self.layouts[0], &other.layouts[0])
     }
 }
 
 impl Tiles {
     /// None yet; `moved` is called whenever they stand elsewhere.
     pub fn new(moved: Callback<()>) -> Self {
-        Self { laid: Default::default(), moved }
+        Self { layouts: Default::default(), moved }
     }
 
     /// Takes down the middle of each worker's tile, the size of what is in sight of the map, and where it begins.
@@ -51,22 +51,22 @@ impl Tiles {
             }
             centres[id.index()] = Some(centre);
         }
-        let laid = TileLayout { centres, room, scroll };
-        let known = &self.laid[usize::from(side == Side::There)];
-        if *known.borrow() != laid {
-            *known.borrow_mut() = laid;
+        let layouts = TileLayout { centres, room, scroll };
+        let known = &self.layouts[usize::from(side == Side::There)];
+        if *known.borrow() != layouts {
+            *known.borrow_mut() = layouts;
             self.moved.emit(());
         }
     }
 
     /// Where a worker's tile is when the map is in sight in this box: at its edge when the tile is not in sight.
     pub fn centre(&self, side: Side, id: NodeId, frame: Rect) -> Option<Point> {
-        let laid = self.laid[usize::from(side == Side::There)].borrow();
-        let [x, y] = laid.centres.get(id.index()).copied()??;
+        let layouts = self.layouts[usize::from(side == Side::There)].borrow();
+        let [x, y] = layouts.centres.get(id.index()).copied()??;
         let within = |centre: f32, scrolled: i32, room: f64| (f64::from(centre) - f64::from(scrolled)).clamp(0.0, room);
         Some(Point {
-            x: frame.x + within(x, laid.scroll.0, laid.room.0),
-            y: frame.y + within(y, laid.scroll.1, laid.room.1),
+            x: frame.x + within(x, layouts.scroll.0, layouts.room.0),
+            y: frame.y + within(y, layouts.scroll.1, layouts.room.1),
         })
     }
 }

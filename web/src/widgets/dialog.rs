@@ -21,7 +21,7 @@ pub struct Props {
 
 /// A leaf over the page.
 #[component]
-pub fn Leaf(props: &Props) -> Html {
+pub fn Modal(props: &Props) -> Html {
     let Props { scene, title, name, children } = props;
     let dialog = use_node_ref();
     let shown = dialog.clone();

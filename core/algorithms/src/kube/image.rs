@@ -20,7 +20,7 @@ pub fn with_tag(image: &str) -> String {
 /// The score of `ImageLocality` for one pod.
 pub(super) struct Locality<'a> {
     /// For each of its images that some node has, those nodes and its size there.
-    holders: Vec<&'a [(NodeId, i64)]>,
+    nodes_by_image: Vec<&'a [(NodeId, i64)]>,
     nodes: usize,
     /// The bytes that are worth 100.
     max: i64,
@@ -29,12 +29,15 @@ pub(super) struct Locality<'a> {
 impl<'a> Locality<'a> {
     /// `None` when the pod's images are too rare or too small to count on any node, so that all score 0.
     pub(super) fn new(cluster: &'a Cluster, template: &Template) -> Option<Self> {
-        let holders: Vec<_> = template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
+        let nodes_by_image: Vec<_> =
+            template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
         let max = BYTES_MAX * template.images.len() as i64;
-        let locality = Self { holders, nodes: cluster.node_count(), max };
+        let locality = Self { nodes_by_image, nodes: cluster.node_count(), max };
         // Most images that count at all do so on the first node that has them.
-        let may_count = |holders: &&[(NodeId, i64)]| holders.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN);
-        locality.holders.iter().any(may_count).then_some(locality)
+        let may_count = |nodes_by_image: &&[(NodeId, i64)]| {
+            nodes_by_image.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN)
+        };
+        locality.nodes_by_image.iter().any(may_count).then_some(locality)
     }
 
     /// From 0 to 100.
@@ -47,11 +50,11 @@ impl<'a> Locality<'a> {
 
     /// The sizes of the images that a node has, each times the share of nodes that have it.
     fn bytes(&self, node: NodeId) -> i64 {
-        let bytes = |holders: &&[(NodeId, i64)]| {
-            let (_, size) = holders[holders.binary_search_by_key(&node, |(id, _)| *id).ok()?];
-            Some((size as f64 * (holders.len() as f64 / self.nodes as f64)) as i64)
+        let bytes = |nodes_by_image: &&[(NodeId, i64)]| {
+            let (_, size) = nodes_by_image[nodes_by_image.binary_search_by_key(&node, |(id, _)| *id).ok()?];
+            Some((size as f64 * (nodes_by_image.len() as f64 / self.nodes as f64)) as i64)
         };
-        self.holders.iter().filter_map(bytes).sum()
+        self.nodes_by_image.iter().filter_map(bytes).sum()
     }
 }
 

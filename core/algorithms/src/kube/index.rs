@@ -39,7 +39,7 @@ struct TemplateNodes {
     used: u64,
     classes: Vec<Class>,
     /// The class of each node and its place there; `None` for nodes that are never for these pods.
-    places: Vec<Option<(u32, u32)>>,
+    positions: Vec<Option<(u32, u32)>>,
     /// Nodes that changed since.
     changed: Vec<NodeId>,
 }
@@ -56,7 +56,7 @@ impl Index {
     pub(super) fn touch(&mut self, node: NodeId) {
         self.of.iter_mut().for_each(|standings| standings.changed.push(node));
         // More changes than nodes: starting again is cheaper.
-        self.of.retain(|standings| standings.changed.len() <= standings.places.len());
+        self.of.retain(|standings| standings.changed.len() <= standings.positions.len());
     }
 
     /// Some node is another one from now on.
@@ -99,7 +99,7 @@ impl TemplateNodes {
         let alone = NodeLocalPlugins::new(scorer.cluster, scorer.template, scorer.profile);
         let cluster = scorer.cluster;
         let mut members: Vec<(i64, i64, Vec<NodeId>)> = Vec::new();
-        let mut places = vec![None; cluster.len()];
+        let mut positions = vec![None; cluster.len()];
         for (id, node) in cluster.nodes().filter(|(id, _)| is_open(cluster, scorer.template, *id)) {
             let (affinity, taints) = (scorer.affinity(id), taint::raw_score(&scorer.template.pod, node));
             let same = members.iter().position(|class| (class.0, class.1) == (affinity, taints));
@@ -107,7 +107,7 @@ impl TemplateNodes {
                 members.push((affinity, taints, Vec::new()));
                 members.len() - 1
             });
-            places[id.index()] = Some((class as u32, members[class].2.len() as u32));
+            positions[id.index()] = Some((class as u32, members[class].2.len() as u32));
             members[class].2.push(id);
         }
         let class = |(affinity, taints, nodes): (i64, i64, Vec<NodeId>)| {
@@ -115,7 +115,7 @@ impl TemplateNodes {
             Class { affinity, taints, nodes, tournament }
         };
         let classes = members.into_iter().map(class).collect();
-        Self { template, used: 0, classes, places, changed: Vec::new() }
+        Self { template, used: 0, classes, positions, changed: Vec::new() }
     }
 
     fn catch_up(&mut self, scorer: &Scorer) {
@@ -124,7 +124,7 @@ impl TemplateNodes {
         }
         let alone = NodeLocalPlugins::new(scorer.cluster, scorer.template, scorer.profile);
         for node in self.changed.drain(..) {
-            if let Some((class, place)) = self.places[node.index()] {
+            if let Some((class, place)) = self.positions[node.index()] {
                 self.classes[class as usize].tournament.set(place as usize, alone.score_if_fits(node));
             }
         }

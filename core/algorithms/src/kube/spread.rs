@@ -196,7 +196,7 @@ impl HardConstraint<'_> {
         self.spread.domains.of(node).is_some_and(|domain| skew(domain) <= i64::from(self.spread.constraint.max_skew))
     }
 
-    fn find_least(&mut self) {
+    fn find_min(&mut self) {
         let counts = self.counts.iter().flatten();
         let enough = counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
         self.least = counts.min().filter(|_| enough).copied().unwrap_or(0);
@@ -224,7 +224,7 @@ impl<'a> SpreadFilter<'a> {
             let counts = spread.tally(cluster, &mut eligible, &is_eligible);
             let own = i64::from(spread.constraint.matches(pod, pod));
             let mut hard = HardConstraint { spread: spread.clone(), counts, own, least: 0 };
-            hard.find_least();
+            hard.find_min();
             hard
         };
         Some(Self { template, constraints: spreads.iter().map(hard).collect() })
@@ -237,7 +237,7 @@ impl<'a> SpreadFilter<'a> {
             if hard.spread.counts(bound) && hard.spread.constraint.includes(cluster, self.template, bound.node) {
                 let domain = hard.spread.domains.of(bound.node).expect("it has every topology");
                 *hard.counts[domain].get_or_insert(0) += sign;
-                hard.find_least();
+                hard.find_min();
             }
         }
     }

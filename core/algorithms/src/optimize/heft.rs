@@ -98,7 +98,7 @@ impl Dag {
 
     /// CPOP: the task with the longest way through it first, the critical path on one processor.
     pub fn cpop(&self) -> Schedule {
-        let through = self.ways_through();
+        let through = self.path_lengths();
         let path = self.critical_path(&through);
         let on_path = |processor: usize| path.iter().map(|&task| self.time[task][processor]).sum::<u64>();
         let fastest = (0..self.processors()).min_by_key(|&processor| on_path(processor)).unwrap_or(0);
@@ -106,7 +106,7 @@ impl Dag {
     }
 
     /// The longest way through each task, times the number of processors, which makes the means whole.
-    fn ways_through(&self) -> Vec<u128> {
+    fn path_lengths(&self) -> Vec<u128> {
         let times = self.processors() as u128;
         let total = |task: usize| u128::from(self.time[task].iter().sum::<u64>());
         let mut up = vec![0; self.time.len()];

@@ -27,18 +27,18 @@ pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget)
     let mut taken = vec![false; weights.len()];
     let mut items = Vec::new();
     let mut sure = 0;
-    for (place, (&weight, &profit)) in weights.iter().zip(profits).enumerate() {
+    for (position, (&weight, &profit)) in weights.iter().zip(profits).enumerate() {
         if profit == 0 || weight > capacity {
             continue;
         }
         if weight == 0 {
-            taken[place] = true;
+            taken[position] = true;
             sure += profit as i64;
         } else {
-            items.push(Item { place, weight: weight as i64, profit: profit as i64 });
+            items.push(Item { position, weight: weight as i64, profit: profit as i64 });
         }
     }
-    items.order_by(|a, b| b.worth(a).cmp(&a.worth(b)).then(a.place.cmp(&b.place)));
+    items.order_by(|a, b| b.worth(a).cmp(&a.worth(b)).then(a.position.cmp(&b.position)));
     // More than everything is as good as everything.
     let all = items.iter().map(|item| item.weight).sum::<i64>();
     let capacity = i64::try_from(capacity).map_or(all, |capacity| capacity.min(all));
@@ -46,7 +46,7 @@ pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget)
     let mut core = Core::new(&items, capacity, budget);
     let proved = core.expand();
     for (item, taken_item) in items.iter().zip(core.selection()) {
-        taken[item.place] = taken_item;
+        taken[item.position] = taken_item;
     }
     let value = sure + core.best.profit;
     let bound = if proved { value } else { sure + core.bound() };
@@ -59,7 +59,7 @@ pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget)
 }
 
 struct Item {
-    place: usize,
+    position: usize,
     weight: i64,
     profit: i64,
 }
@@ -211,7 +211,7 @@ impl<'a> Core<'a> {
 
     /// Which items the best state takes.
     fn selection(&self) -> Vec<bool> {
-        let mut taken: Vec<bool> = (0..self.items.len()).map(|place| place < self.split).collect();
+        let mut taken: Vec<bool> = (0..self.items.len()).map(|position| position < self.split).collect();
         let mut node = self.best.node;
         while node != 0 {
             let Node { parent, item } = self.nodes[node as usize];

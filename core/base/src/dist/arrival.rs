@@ -72,7 +72,7 @@ impl Gaps {
         // Carried as an integer, the rounding does not hold up the next draw.
         let gap = (self.mean * self.tables.exponential(rng) + 0.5) as i64 as u64 + self.carry;
         self.carry = gap % PARTS;
-        at_most_longest(now.0.saturating_add(gap / PARTS))
+        clamp_to_longest(now.0.saturating_add(gap / PARTS))
     }
 }
 
@@ -104,8 +104,8 @@ impl ArrivalSampler {
     pub fn next(&mut self, now: Time, rng: &mut Rng) -> Time {
         match &mut self.0 {
             Process::Poisson(gaps) => gaps.after(now, rng),
-            Process::Deterministic { every } => at_most_longest(now.0.saturating_add(every.0)),
-            Process::Uniform { low, span } => at_most_longest(now.0.saturating_add(*low + rng.below(*span))),
+            Process::Deterministic { every } => clamp_to_longest(now.0.saturating_add(every.0)),
+            Process::Uniform { low, span } => clamp_to_longest(now.0.saturating_add(*low + rng.below(*span))),
             Process::Bursty { gaps, on, off, burst_end } => next_in_bursts(gaps, on, off, burst_end, now, rng),
             Process::Diurnal { gaps, swing, period } => next_by_thinning(gaps, *swing, *period, now, rng),
         }
@@ -152,7 +152,7 @@ fn next_by_thinning(gaps: &mut Gaps, swing: f64, period: Duration, now: Time, rn
     }
 }
 
-fn at_most_longest(micros: u64) -> Time {
+fn clamp_to_longest(micros: u64) -> Time {
     match micros <= LONGEST {
         true => Time(micros),
         false => Time::NEVER,

@@ -66,11 +66,12 @@ fn meant<F: Family>(word: &str, known: &[&str]) -> String {
     }
     let lower = word.to_ascii_lowercase();
     // The policy that the parameter matters most to.
-    let place = |entry: &Entry<F::Object>| entry.params.iter().position(|param| param.key == lower);
-    let of_param = F::TABLE.iter().filter_map(|entry| Some((place(entry)?, entry))).min_by_key(|(place, _)| *place);
+    let position = |entry: &Entry<F::Object>| entry.params.iter().position(|param| param.key == lower);
+    let of_param =
+        F::TABLE.iter().filter_map(|entry| Some((position(entry)?, entry))).min_by_key(|(position, _)| *position);
     let labelled = || F::TABLE.iter().find(|entry| !entry.params.is_empty() && LABELS.contains(&lower.as_str()));
-    let Some((place, entry)) = of_param.or_else(|| Some((0, labelled()?))) else { return String::new() };
-    let param = &entry.params[place];
+    let Some((position, entry)) = of_param.or_else(|| Some((0, labelled()?))) else { return String::new() };
+    let param = &entry.params[position];
     format!(" (did you mean {{{}: {{{}: {}}}}}?)", entry.key, param.key, param.kind.default_text())
 }
 
@@ -125,8 +126,8 @@ impl<'de, F: Family> Visitor<'de> for Params<F> {
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Policy<F>, A::Error> {
         let mut policy = self.0;
-        while let Some(place) = map.next_key_seed(ParamKey(&policy))? {
-            policy.values.0[place] = map.next_value_seed(ParamValue { policy: &policy, place })?;
+        while let Some(position) = map.next_key_seed(ParamKey(&policy))? {
+            policy.values.0[position] = map.next_value_seed(ParamValue { policy: &policy, position })?;
         }
         Ok(policy)
     }
@@ -139,20 +140,20 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamKey<'_, F> {
     type Value = usize;
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<usize, D::Error> {
         let key = String::deserialize(deserializer)?;
-        self.0.place(&key).map_err(de::Error::custom)
+        self.0.position(&key).map_err(de::Error::custom)
     }
 }
 
-/// Reads the value of the parameter at `place`, and checks it where it stands.
+/// Reads the value of the parameter at `position`, and checks it where it stands.
 struct ParamValue<'p, F: Family> {
     policy: &'p Policy<F>,
-    place: usize,
+    position: usize,
 }
 
 impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
     type Value = Value;
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
-        let Param { key, kind, .. } = &self.policy.entry().params[self.place];
+        let Param { key, kind, .. } = &self.policy.entry().params[self.position];
         let value = match kind {
             ParamKind::Duration { .. } => Duration::deserialize(deserializer).map(Value::Duration),
             ParamKind::Integer { .. } => i64::deserialize(deserializer).map(Value::Integer),
@@ -160,9 +161,9 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
             ParamKind::Flag { .. } => bool::deserialize(deserializer).map(Value::Flag),
             ParamKind::Choice { options, .. } => {
                 let text = String::deserialize(deserializer)?;
-                let place = options.iter().position(|option| *option == text);
+                let position = options.iter().position(|option| *option == text);
                 // A place beyond the options is refused below, with the words of the table.
-                Ok(Value::Choice(place.unwrap_or(options.len())))
+                Ok(Value::Choice(position.unwrap_or(options.len())))
             }
             ParamKind::Durations { .. } => OneOrMany::deserialize(deserializer).map(|list| Value::Durations(list.0)),
             ParamKind::Integers { .. } => OneOrMany::deserialize(deserializer).map(|list| Value::Integers(list.0)),

@@ -72,7 +72,7 @@ impl Reader<'_, '_> {
     fn list<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
             Value::List(items) => {
-                visitor.visit_seq(Items { items: items.iter(), place: 0 }).map_err(|error| error.or_at(self.0.mark))
+                visitor.visit_seq(Items { items: items.iter(), position: 0 }).map_err(|error| error.or_at(self.0.mark))
             }
             _ => Err(self.type_error(&visitor)),
         }
@@ -215,7 +215,7 @@ impl<'n, 'a> Reader<'n, 'a> {
 
 struct Items<'n, 'a> {
     items: std::slice::Iter<'n, Node<'a>>,
-    place: usize,
+    position: usize,
 }
 
 impl<'de> de::SeqAccess<'de> for Items<'_, '_> {
@@ -223,8 +223,8 @@ impl<'de> de::SeqAccess<'de> for Items<'_, '_> {
 
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, ReadError> {
         let Some(item) = self.items.next() else { return Ok(None) };
-        let read = seed.deserialize(Reader(item)).map_err(|error| error.or_at(item.mark).within_list(self.place));
-        self.place += 1;
+        let read = seed.deserialize(Reader(item)).map_err(|error| error.or_at(item.mark).within_list(self.position));
+        self.position += 1;
         read.map(Some)
     }
 

@@ -37,7 +37,7 @@ struct Assembly {
     /// The owners of ReplicaSets.
     parents: BTreeMap<Key, Key>,
     /// The place of each workload in `families`.
-    places: BTreeMap<Key, usize>,
+    positions: BTreeMap<Key, usize>,
     /// The workloads, in the order of the snapshot's.
     families: Vec<Family>,
     /// The workloads that the files have as objects, until they join their pods.
@@ -70,12 +70,12 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
         now: 0,
         notes: Vec::new(),
     };
-    let (parents, places, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+    let (parents, positions, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
     let (families, unbound) = (Vec::new(), Vec::new());
     let mut assembly = Assembly {
         snapshot,
         parents,
-        places,
+        positions,
         families,
         owners,
         unbound,
@@ -204,7 +204,7 @@ impl Assembly {
         if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {
             self.family(key.clone());
         }
-        match self.places.get(&key).and_then(|place| self.families[*place].owner.template.as_ref()) {
+        match self.positions.get(&key).and_then(|place| self.families[*place].owner.template.as_ref()) {
             Some(template) => self.snapshot.admit_new(template).map(drop),
             None => Ok(()),
         }
@@ -216,7 +216,7 @@ impl Assembly {
     }
 
     fn family(&mut self, key: Key) -> usize {
-        *self.places.entry(key).or_insert_with_key(|key| {
+        *self.positions.entry(key).or_insert_with_key(|key| {
             let owner = self.owners.remove(key).unwrap_or_default();
             self.families.push(Family::new(key.clone(), owner));
             self.families.len() - 1

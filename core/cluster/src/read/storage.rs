@@ -11,7 +11,7 @@ use super::draft::Draft;
 use crate::detail::Detail;
 use crate::node::{self, HOSTNAME};
 use crate::pod::{Mount, Tie};
-use crate::resource::{PLENTY, VOLUME};
+use crate::resource::{UNLIMITED, VOLUME};
 use crate::sentence::{Phrase, Sentence};
 use objects::{Class, Volume};
 use std::collections::{BTreeMap, BTreeSet};
@@ -88,7 +88,7 @@ impl Storage {
             Some(volume) => {
                 for terms in [volume.affinity.clone(), volume.zones.clone()].into_iter().flatten() {
                     let tie = Tie::Volume { name: claim.volume.clone(), terms: node::terms(&terms) };
-                    self.confine(cluster, pod, (name, tie), vec![(terms, PLENTY)]);
+                    self.confine(cluster, pod, (name, tie), vec![(terms, UNLIMITED)]);
                 }
                 None
             }
@@ -136,10 +136,10 @@ impl Storage {
                 cluster,
                 pod,
                 (name, Tie::Node(selected.clone())),
-                vec![(vec![node::named(selected)], PLENTY)],
+                vec![(vec![node::named(selected)], UNLIMITED)],
             );
         }
-        if !supply.contains(&(everywhere(), PLENTY)) {
+        if !supply.contains(&(everywhere(), UNLIMITED)) {
             self.confine(cluster, pod, (name, Tie::Class(class_name)), supply);
         }
         None
@@ -149,13 +149,13 @@ impl Storage {
         let reach = |volume: &Volume| volume.affinity.clone().unwrap_or_else(everywhere);
         let suitable = || self.volumes.values().filter(|volume| volume.suits(claim, self.class_of(claim)));
         if let Some(reserved) = suitable().find(|volume| volume.claim.as_deref() == Some(key)) {
-            return vec![(reach(reserved), PLENTY)];
+            return vec![(reach(reserved), UNLIMITED)];
         }
         // Pods that name one claim share its volume.
-        let each = if wanted.template.is_some() { 1 } else { PLENTY };
+        let each = if wanted.template.is_some() { 1 } else { UNLIMITED };
         let free = suitable().filter(|volume| volume.claim.is_none() && claim.selected_node.is_none());
         let provisioned = class.filter(|class| class.provisions).map(|class| class.topologies.clone());
-        let provisioned = provisioned.map(|terms| (if terms.is_empty() { everywhere() } else { terms }, PLENTY));
+        let provisioned = provisioned.map(|terms| (if terms.is_empty() { everywhere() } else { terms }, UNLIMITED));
         free.map(|volume| (reach(volume), each)).chain(provisioned).collect()
     }
 
@@ -166,7 +166,7 @@ impl Storage {
         if known.is_none()
             && let (Some((_, only)), None) = (nodes.next(), nodes.next())
             && pod.template.node_name.is_none()
-            && offered(&supply, only) == PLENTY
+            && offered(&supply, only) == UNLIMITED
             && offered(&supply, &node::twin(only)) == 0
         {
             pod.template.node_name = Some(only.name.clone());
@@ -200,7 +200,7 @@ impl Storage {
 
 fn offered(supply: &VolumeSource, node: &Node) -> i64 {
     let reached = supply.iter().filter(|(terms, _)| terms.iter().any(|term| term.matches(node)));
-    reached.fold(0, |sum, (_, count)| PLENTY.min(sum + count))
+    reached.fold(0, |sum, (_, count)| UNLIMITED.min(sum + count))
 }
 
 /// No node has the empty name.

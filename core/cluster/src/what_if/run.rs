@@ -52,7 +52,7 @@ pub struct Run<'a> {
     /// The snapshot's pods at their places, then those that the run creates.
     pods: Vec<TrackedPod>,
     /// The place in `pods` of each of the scheduler's pods.
-    places: Vec<usize>,
+    positions: Vec<usize>,
     budgets: Vec<Budget>,
     quotas: Vec<Quota>,
     /// No pod has a lower priority: a pod of this one has no victims.
@@ -67,7 +67,7 @@ pub struct Run<'a> {
     unready: Vec<BTreeMap<u32, usize>>,
     /// The nodes that are being drained.
     draining: Vec<NodeId>,
-    doubts: Caveats,
+    caveats: Caveats,
     queue: Queue,
     moves: Vec<Move>,
     setbacks: Vec<(SetbackKind, usize, Sentence)>,
@@ -82,7 +82,7 @@ impl<'a> Run<'a> {
             snapshot,
             scheduler: snapshot.scheduler.clone(),
             pods: Vec::new(),
-            places: (0..snapshot.bound().count()).collect(),
+            positions: (0..snapshot.bound().count()).collect(),
             budgets: snapshot.budgets.clone(),
             quotas: snapshot.quotas.clone(),
             lowest: priorities.min().unwrap_or(i32::MAX),
@@ -92,7 +92,7 @@ impl<'a> Run<'a> {
             uncreated: Vec::new(),
             unready: vec![BTreeMap::new(); snapshot.workloads.len()],
             draining: Vec::new(),
-            doubts: Caveats::default(),
+            caveats: Caveats::default(),
             queue: Queue::default(),
             moves: Vec::new(),
             setbacks: Vec::new(),
@@ -287,7 +287,7 @@ impl<'a> Run<'a> {
             .preempt(pod.template, &self.budgets.iter().map(Budget::for_scheduler).collect::<Vec<_>>())?;
         let (note, mut at) = (Phrase::PreemptedBy.with(&[&pod.name]), self.now);
         for victim in found.victims {
-            let victim = self.places[victim.0 as usize];
+            let victim = self.positions[victim.0 as usize];
             self.replace(victim, Some(note.clone()));
             at = at.max(self.pods[victim].gone);
         }
@@ -304,11 +304,11 @@ impl<'a> Run<'a> {
             scaled if scaled.is_some() && scaled == self.availability.scaled => usize::MAX,
             workload => workload.map_or(1, |place| self.snapshot.workloads[place].sharers()),
         };
-        self.doubts.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
+        self.caveats.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
         let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
-        self.doubts.returned.extend(has_returned.then(|| pod.name.clone()));
-        self.places.resize(self.places.len().max(id.0 as usize + 1), 0);
-        self.places[id.0 as usize] = place;
+        self.caveats.returned.extend(has_returned.then(|| pod.name.clone()));
+        self.positions.resize(self.positions.len().max(id.0 as usize + 1), 0);
+        self.positions[id.0 as usize] = place;
         self.queue.on_pod(self.scheduler.cluster(), pod.template);
         let (name, ready) = (|id| self.snapshot.node(id).name.clone(), at + u64::from(pod.startup));
         self.events.push(Reverse((ready, Event::Ready(place))));

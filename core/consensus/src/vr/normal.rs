@@ -45,7 +45,7 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     /// The primary of `view` was heard. True if this replica is its backup already.
-    fn hear_primary(&mut self, primary: ReplicaId, view: u64, out: &mut Outbox<Self>) -> bool {
+    fn on_primary_message(&mut self, primary: ReplicaId, view: u64, out: &mut Outbox<Self>) -> bool {
         if view < self.numbers.view {
             return false;
         }
@@ -74,7 +74,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         commit: Index,
         out: &mut Outbox<Self>,
     ) {
-        if !self.hear_primary(from, view, out) {
+        if !self.on_primary_message(from, view, out) {
             return;
         }
         if first > self.log.last().next() {
@@ -90,7 +90,7 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     pub(super) fn on_commit(&mut self, from: ReplicaId, view: u64, commit: Index, out: &mut Outbox<Self>) {
-        if self.hear_primary(from, view, out) {
+        if self.on_primary_message(from, view, out) {
             self.log.execute(commit, out);
             if commit > self.log.last() {
                 self.catch_up(from, out);

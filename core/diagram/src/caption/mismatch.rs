@@ -136,7 +136,7 @@ pub(super) fn reasons(words: &Labels, consistency: Consistency, misfit: &Mismatc
             Some((source, _)) => translate!(language, "{value} from {source}?", "{value} 来自 {source}？"),
             None => translate!(language, "{value} from the initial state?", "{value} 是初始值？"),
         };
-        (question, objection(words, consistency, misfit.operation, alternative))
+        (question, counterargument(words, consistency, misfit.operation, alternative))
     };
     let mut reasons: Vec<_> = misfit.alternatives.iter().map(reason).collect();
     if reasons.is_empty() {
@@ -154,7 +154,7 @@ pub(super) fn reasons(words: &Labels, consistency: Consistency, misfit: &Mismatc
     reasons
 }
 
-fn objection(words: &Labels, consistency: Consistency, misfit: usize, alternative: &Alternative) -> String {
+fn counterargument(words: &Labels, consistency: Consistency, misfit: usize, alternative: &Alternative) -> String {
     let language = words.language;
     match alternative.obstacle {
         Obstacle::Failed => translate!(language, "No: that one failed.", "不可能：那个操作失败了。"),

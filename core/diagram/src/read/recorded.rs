@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use switchyard_history::Error;
 
 const KEY: &str = "\"switchyard_recording\"";
-const TONES: [(&str, Severity); 4] =
+const SEVERITIES: [(&str, Severity); 4] =
     [("plain", Severity::Plain), ("good", Severity::Good), ("fault", Severity::Fault), ("bad", Severity::Bad)];
 /// The latest time: later ones are not exact in JavaScript.
 const TIME_MAX: i64 = 1 << 53;
@@ -26,7 +26,7 @@ impl Recording {
         fn lines<T>(items: &[T], row: impl Fn(&T) -> Value) -> String {
             items.iter().map(|item| format!("\n{}", row(item))).collect::<Vec<_>>().join(",")
         }
-        let tone = |tone: Severity| TONES[tone as usize].0;
+        let tone = |tone: Severity| SEVERITIES[tone as usize].0;
         let (lanes, facts) = (json!(self.lanes), lines(&self.facts, |it| json!([it.en, it.zh])));
         let broken = json!(self.broken.as_ref().map(|it| json!([it.at, it.text.en, it.text.zh])));
         let marks = lines(&self.marks, |it| json!([it.lane, it.at, tone(it.tone), it.text.en, it.text.zh]));
@@ -62,7 +62,7 @@ fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
     let count = recording.lanes.len() as u64;
     let lane = |column: usize| row[column].as_u64().filter(|lane| *lane < count).map(|lane| lane as usize);
     let mark = || {
-        let (_, tone) = TONES.into_iter().find(|(name, _)| row[2] == *name)?;
+        let (_, tone) = SEVERITIES.into_iter().find(|(name, _)| row[2] == *name)?;
         Some(Mark { lane: lane(0)?, at: time(&row[1])?, text: words(row, 3)?, tone })
     };
     match list {

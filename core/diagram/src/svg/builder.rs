@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 /// The page's faces, but for `system-ui`, which on Linux is often wider than labels have room for.
-pub const FACE: &str = "Inter, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'Noto Sans', 'PingFang SC', \
+pub const FONT_FAMILY: &str = "Inter, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'Noto Sans', 'PingFang SC', \
                         'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /// Gathers elements, in the order in which they are painted.
@@ -90,13 +90,13 @@ impl SvgBuilder {
 
     /// A text in one line, on the baseline `y`.
     pub fn text(&mut self, x: f64, y: f64, kind: TextStyle, text: &str) {
-        self.lettering(Element::saying("text", text), (x, y), kind, Style::fill(kind.colour));
+        self.text_element(Element::saying("text", text), (x, y), kind, Style::fill(kind.colour));
     }
 
     /// The same among lines, which a halo of the ground's colour hides close to its letters.
     pub fn haloed(&mut self, at: (f64, f64), kind: TextStyle, ground: Colour, text: &str) {
         let text = Element::saying("text", text).with("stroke-linejoin", "round").with("paint-order", "stroke");
-        self.lettering(text, at, kind, Style::fill(kind.colour).edge(ground, 3.0));
+        self.text_element(text, at, kind, Style::fill(kind.colour).edge(ground, 3.0));
     }
 
     /// What `draw` draws, moved and made smaller or larger.
@@ -150,7 +150,7 @@ impl SvgBuilder {
         let (w, h, colour_scheme) = (number(width), number(height), self.colour_scheme.unwrap_or_default().key());
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"switchyard-{colour_scheme}\" width=\"{w}\" height=\"{h}\" \
-             viewBox=\"0 0 {w} {h}\" role=\"img\" xml:lang=\"{lang}\" font-family=\"{FACE}\">\n\
+             viewBox=\"0 0 {w} {h}\" role=\"img\" xml:lang=\"{lang}\" font-family=\"{FONT_FAMILY}\">\n\
              <title>{}</title>\n<desc>{}</desc>\n",
             escaped(title),
             escaped(description)
@@ -162,7 +162,7 @@ impl SvgBuilder {
         svg + "</svg>\n"
     }
 
-    fn lettering(&mut self, mut text: Element, (x, y): (f64, f64), kind: TextStyle, look: Style) {
+    fn text_element(&mut self, mut text: Element, (x, y): (f64, f64), kind: TextStyle, look: Style) {
         if text.text.is_empty() {
             return;
         }

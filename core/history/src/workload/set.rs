@@ -37,7 +37,7 @@ enum AddOutcome {
 pub(super) fn check(calls: &[Call]) -> Part {
     let mut part = Part::default();
     let elements = elements(calls, &mut part);
-    let with = |fate| elements.iter().filter(|element| element.fate() == fate).collect::<Vec<_>>();
+    let with = |outcome| elements.iter().filter(|element| element.outcome() == outcome).collect::<Vec<_>>();
     let (stable, lost, never_read) = (with(AddOutcome::Stable), with(AddOutcome::Lost), with(AddOutcome::NeverRead));
     part.findings.extend(lost.first().and_then(|element| element.lacking("lost", element.absent?, lost.len())));
     if stable.is_empty() && lost.is_empty() {
@@ -136,7 +136,7 @@ impl<'c> Element<'c> {
         &self.add.invoke.value
     }
 
-    fn fate(&self) -> AddOutcome {
+    fn outcome(&self) -> AddOutcome {
         let [present, absent] = [self.present, self.absent].map(|read| read.map(|read| read.invoked));
         match self.known {
             _ if present > absent => AddOutcome::Stable,

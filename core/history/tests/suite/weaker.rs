@@ -88,17 +88,17 @@ fn session_by_definition(history: &History, order: &[usize], guarantees: &[Guara
         let seen = earlier.flat_map(|other| reads(&operations[other])).filter_map(|(_, source)| source);
         written.chain(seen.filter(|_| guarantees.contains(&read))).collect::<Vec<_>>()
     };
-    let brings = |write| forced(write, Guarantee::MonotonicWrites, Guarantee::WritesFollowReads);
+    let implied_writes = |write| forced(write, Guarantee::MonotonicWrites, Guarantee::WritesFollowReads);
     let has_set = |read| {
         (0..1 << order.len()).any(|bits| {
             let set: Vec<_> =
                 (0..order.len()).filter(|place| bits >> place & 1 == 1).map(|place| order[place]).collect();
             let own = forced(read, Guarantee::ReadYourWrites, Guarantee::MonotonicReads);
             shows(history, read, &set)
-                && set.iter().flat_map(|&write| brings(write)).chain(own).all(|it| set.contains(&it))
+                && set.iter().flat_map(|&write| implied_writes(write)).chain(own).all(|it| set.contains(&it))
         })
     };
-    (0..order.len()).all(|place| brings(order[place]).iter().all(|earlier| order[..place].contains(earlier)))
+    (0..order.len()).all(|place| implied_writes(order[place]).iter().all(|earlier| order[..place].contains(earlier)))
         && (0..operations.len()).filter(|&read| !is_write(&operations[read])).all(has_set)
 }
 

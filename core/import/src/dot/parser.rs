@@ -33,7 +33,7 @@ pub(super) fn parse(text: &str) -> Result<Graph, ReadError> {
         tokens: Tokens::new(text),
         next: None,
         graph: Graph::default(),
-        places: BTreeMap::new(),
+        positions: BTreeMap::new(),
         arrows: 0,
         legend: BTreeSet::new(),
     };
@@ -47,7 +47,7 @@ struct Parser<'a> {
     /// A token that was looked at and not taken.
     next: Option<(Token, Mark)>,
     graph: Graph,
-    places: BTreeMap<String, usize>,
+    positions: BTreeMap<String, usize>,
     arrows: usize,
     /// Vertices that explain the others.
     legend: BTreeSet<usize>,
@@ -59,8 +59,8 @@ fn without(mut graph: Graph, gone: &BTreeSet<usize>) -> Graph {
         return graph;
     }
     let place = |vertex: usize| vertex - gone.range(..vertex).count();
-    let mut places = 0..;
-    graph.vertices.retain(|_| places.next().is_some_and(|vertex| !gone.contains(&vertex)));
+    let mut positions = 0..;
+    graph.vertices.retain(|_| positions.next().is_some_and(|vertex| !gone.contains(&vertex)));
     for vertex in &mut graph.vertices {
         vertex.before = vertex.before.iter().filter(|other| !gone.contains(other)).map(|other| place(*other)).collect();
     }
@@ -238,14 +238,14 @@ impl<'a> Parser<'a> {
             }
         }
         let Some(block) = blocks.last_mut() else { return Ok(()) };
-        let vertex = match self.places.get(&name) {
+        let vertex = match self.positions.get(&name) {
             Some(place) => *place,
             None => {
                 let place = self.graph.vertices.len();
                 if place == TASKS {
                     return Err(ReadError::nowhere(format!("more than {TASKS} vertices")));
                 }
-                self.places.insert(name.clone(), place);
+                self.positions.insert(name.clone(), place);
                 self.graph.vertices.push(Vertex { name, before: BTreeSet::new(), attributes: block.defaults.clone() });
                 place
             }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use switchyard_base::hint::{hint, short};
 
 /// Columns that only stand in for others.
-const STAND_INS: [&str; 2] = ["time", "walltime"];
+const FALLBACK_COLUMNS: [&str; 2] = ["time", "walltime"];
 
 /// Headings of a table, by the columns that they are.
 #[doc(hidden)]
@@ -23,9 +23,10 @@ impl ColumnMap {
     /// # Errors
     /// There is no such column, by any of its names.
     pub fn set(&mut self, column: &str, heading: &str) -> Result<(), String> {
-        let Some((index, _)) = named(&Head::of(column).word).filter(|(index, _)| !STAND_INS.contains(&KNOWN[*index].0))
+        let Some((index, _)) =
+            named(&Head::of(column).word).filter(|(index, _)| !FALLBACK_COLUMNS.contains(&KNOWN[*index].0))
         else {
-            let known = KNOWN.iter().map(|(known, _)| *known).filter(|known| !STAND_INS.contains(known));
+            let known = KNOWN.iter().map(|(known, _)| *known).filter(|known| !FALLBACK_COLUMNS.contains(known));
             let known: Vec<_> = ["work"].into_iter().chain(known).collect();
             let hint = hint(column, &known);
             return Err(format!("there is no column {:?}: expected one of {}{hint}", short(column), known.join(", ")));

@@ -64,7 +64,7 @@ impl Numerals {
         };
         let has_fraction = match text.matches(sign).count() {
             1 if text.contains(other) || !in_thousands(text, sign) => true,
-            1 if meaning == Sign::Unclear => return Err(NumberError::TwoWays),
+            1 if meaning == Sign::Unclear => return Err(NumberError::Ambiguous),
             1 => meaning == Sign::Fraction,
             _ => false,
         };
@@ -146,7 +146,7 @@ impl Numerals {
 
     /// True for what is meant as a time, even if it is too long or an ambiguous date.
     pub fn is_time(&self, cell: &str) -> bool {
-        !matches!(self.time(cell, 1.0, HOUR), Err(NumberError::NoNumber | NumberError::TwoWays))
+        !matches!(self.time(cell, 1.0, HOUR), Err(NumberError::NoNumber | NumberError::Ambiguous))
     }
 }
 
@@ -193,7 +193,7 @@ fn in_thousands(text: &str, sign: &str) -> bool {
 pub(super) enum NumberError {
     NoNumber,
     /// `1,234` where nothing tells what the comma is.
-    TwoWays,
+    Ambiguous,
     /// `03/01/2026` where nothing tells which is the day.
     TwoDates,
     /// A time beyond the longest of a run.
@@ -240,7 +240,7 @@ mod tests {
 
     #[test]
     fn a_sign_before_three_digits_is_what_the_table_says() {
-        let two_ways = Err(NumberError::TwoWays);
+        let two_ways = Err(NumberError::Ambiguous);
         let cases: [(&[&str], &str, Result<f64, NumberError>); 14] = [
             (&[], "1.234", Ok(1.234)),
             (&[], "1,234", two_ways),

@@ -128,7 +128,7 @@ impl<'r> Row<'r> {
                 NumberError::TwoDates => {
                     format!("{:?} may begin with the day or with the month: write dates as 2026-01-31", short(cell))
                 }
-                NumberError::TwoWays => {
+                NumberError::Ambiguous => {
                     let (whole, plain) = (cell.replace(',', ""), cell.replace(',', "."));
                     format!(
                         "{:?} may be {} or {}: write it without the comma",

@@ -14,7 +14,7 @@ const BACKOFF: Duration = Duration::from_millis(20);
 
 /// Which node may answer.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Need {
+pub(super) enum ReadTarget {
     Leader,
     /// The one that is asked, once it has this revision and an entry proposed at this time or later.
     Replica {
@@ -28,7 +28,7 @@ pub(super) struct Call {
     pub client: usize,
     pub command: Command,
     pub began: Time,
-    need: Need,
+    need: ReadTarget,
     /// The lane that is asked.
     to: usize,
 }
@@ -36,10 +36,10 @@ pub(super) struct Call {
 impl Sim<'_> {
     /// Calls the leader.
     pub fn call(&mut self, client: usize, command: Command) {
-        self.call_at(client, command, Need::Leader, self.first_node() + self.clients[client].leader);
+        self.call_at(client, command, ReadTarget::Leader, self.first_node() + self.clients[client].leader);
     }
 
-    pub fn call_at(&mut self, client: usize, command: Command, need: Need, to: usize) {
+    pub fn call_at(&mut self, client: usize, command: Command, need: ReadTarget, to: usize) {
         self.tickets += 1;
         self.calls.insert(self.tickets, Call { client, command, began: self.now, need, to });
         self.after(self.store.clients.timeout, client, Event::Timeout(self.tickets));
@@ -66,7 +66,7 @@ impl Sim<'_> {
     pub fn on_reply(&mut self, ticket: u64, reply: Option<Reply>) {
         let Some(call) = self.calls.remove(&ticket) else { return };
         let (client, asked) = (call.client, call.to - self.first_node());
-        if reply.is_none() && call.need == Need::Leader && self.clients[client].leader == asked {
+        if reply.is_none() && call.need == ReadTarget::Leader && self.clients[client].leader == asked {
             self.clients[client].leader = (asked + 1) % self.nodes.len();
         }
         match (&call.command, reply) {

@@ -83,8 +83,8 @@ impl Sim<'_> {
         self.lanes[lane].down = Some(self.now);
         self.lanes[lane].deferred.clear();
         self.mark(lane, Severity::Fault, || text!("crashes", "崩溃"));
-        self.work += self.agenda.len() as u64 / 16;
-        self.agenda.crash(lane, |event| matches!(event, Event::Step(_) | Event::Deliver { .. }));
+        self.work += self.events.len() as u64 / 16;
+        self.events.crash(lane, |event| matches!(event, Event::Step(_) | Event::Deliver { .. }));
         self.disconnect(lane);
         match lane.checked_sub(self.first_node()) {
             Some(node) => self.nodes.get_mut(node).into_iter().for_each(|node| node.crash()),
@@ -101,7 +101,7 @@ impl Sim<'_> {
         self.mark(lane, Severity::Plain, || text!("restarts", "重启"));
         match lane.checked_sub(self.first_node()) {
             None => {
-                self.agenda.push(self.now.max(Time(self.store.clients.start.0)), USUAL, lane, Event::Start);
+                self.events.push(self.now.max(Time(self.store.clients.start.0)), USUAL, lane, Event::Start);
             }
             Some(_) if self.store.quorum.is_some() => self.on_handoff(lane),
             Some(node) if node < self.nodes.len() => self.boot(lane),
@@ -124,7 +124,7 @@ impl Sim<'_> {
         self.mark(lane, Severity::Plain, || text!("wakes", "恢复运行"));
         std::mem::take(&mut self.lanes[lane].deferred).into_iter().for_each(|event| self.handle(lane, event));
         if lane < self.first_node() {
-            self.call_scripted(lane);
+            self.call_script_step(lane);
         }
     }
 

@@ -146,7 +146,7 @@ impl Sim<'_> {
 
     pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
         // A timer that was due during a pause may have been set anew by a message that waited before it.
-        if self.agenda.is_current(lane, timer, number) {
+        if self.events.is_current(lane, timer, number) {
             self.step(lane, timer.alarm() != Alarm::Election, |replica, out| replica.on_timer(timer, out));
         }
     }
@@ -176,9 +176,9 @@ impl Sim<'_> {
             match *effect {
                 Effect::SetTimer { timer, min, max } => {
                     let rng = self.dice(DrawPurpose::Timer, lane);
-                    self.agenda.set_timer(self.now, (lane, timer), [min, max], rng, Event::Timer);
+                    self.events.set_timer(self.now, (lane, timer), [min, max], rng, Event::Timer);
                 }
-                Effect::CancelTimer(timer) => self.agenda.cancel_timer(lane, timer),
+                Effect::CancelTimer(timer) => self.events.cancel_timer(lane, timer),
                 _ => {}
             }
         }
@@ -194,7 +194,7 @@ impl Sim<'_> {
         node.synced = node.synced.max(now) + sync;
         node.held.push_back((effects, is_idle));
         let due = node.synced;
-        self.agenda.push(due, USUAL, lane, Event::Synced);
+        self.events.push(due, USUAL, lane, Event::Synced);
     }
 
     fn carry_out(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_idle: bool) {

@@ -58,7 +58,7 @@ impl Sim<'_> {
             (Command::Open(_), Some(_)) => {
                 member.lease = call.began + ttl;
                 let name = member.name();
-                self.after(Duration(ttl.0 / 3), client, Event::Cue(ClientTimer::Renew, session));
+                self.after(Duration(ttl.0 / 3), client, Event::ClientTimer(ClientTimer::Renew, session));
                 self.call(client, Command::Create { name, value: session.client.into(), owner: Some(session) });
             }
             (Command::List(_), Some(reply)) => self.on_line(client, &reply.items),
@@ -66,16 +66,16 @@ impl Sim<'_> {
         }
     }
 
-    pub fn on_line_cue(&mut self, client: usize, cue: ClientTimer) {
+    pub fn on_line_timer(&mut self, client: usize, cue: ClientTimer) {
         let member = &self.members[client];
         let (session, lease, token) = (member.session, member.lease, member.value);
         match (cue, member.phase) {
             (ClientTimer::Renew, Phase::Calling | Phase::Waiting(_) | Phase::Holding | Phase::Writing) => {
-                self.after(Duration(self.recipe().ttl.0 / 3), client, Event::Cue(ClientTimer::Renew, session));
+                self.after(Duration(self.recipe().ttl.0 / 3), client, Event::ClientTimer(ClientTimer::Renew, session));
                 self.call(client, Command::Renew(session));
             }
             (ClientTimer::Lapse, Phase::Holding) if self.now < lease => {
-                self.agenda.push(lease, USUAL, client, Event::Cue(cue, session));
+                self.events.push(lease, USUAL, client, Event::ClientTimer(cue, session));
             }
             (ClientTimer::Lapse, Phase::Holding) => self.lose_lease(client),
             (ClientTimer::Worked, Phase::Holding) if self.recipe().kind == Kind::Lock => {
@@ -83,7 +83,11 @@ impl Sim<'_> {
                 self.open_op(client, "write", "file", Action::Write(int(self.value)));
                 self.members[client].phase = Phase::Writing;
                 let op = self.journal.entries.len() - 1;
-                self.after(self.store.clients.timeout, client, Event::Cue(ClientTimer::Unanswered(op), session));
+                self.after(
+                    self.store.clients.timeout,
+                    client,
+                    Event::ClientTimer(ClientTimer::Unanswered(op), session),
+                );
                 self.send(client, self.names.len() - 1, Packet::Use { op, token: token.into() });
             }
             (ClientTimer::Worked, Phase::Holding) => self.leave(client),
@@ -170,9 +174,9 @@ impl Sim<'_> {
         let (session, lease) = (member.session, member.lease);
         self.close_op(client, Outcome::Ok(int(token)));
         self.journal.grants += 1;
-        self.after(self.recipe().hold, client, Event::Cue(ClientTimer::Worked, session));
+        self.after(self.recipe().hold, client, Event::ClientTimer(ClientTimer::Worked, session));
         if self.steps_down() {
-            self.agenda.push(lease, USUAL, client, Event::Cue(ClientTimer::Lapse, session));
+            self.events.push(lease, USUAL, client, Event::ClientTimer(ClientTimer::Lapse, session));
         }
         // A lock's holder does not step down, so it is expected to overlap with the next once its lease is over.
         let ends_with_lease = self.steps_down() || kind == Kind::Lock;

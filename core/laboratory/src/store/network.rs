@@ -1,6 +1,6 @@
 //! Links and what travels on them. A cut takes the messages that are sent while it lasts.
 
-use super::call::Need;
+use super::call::ReadTarget;
 use super::host::Message;
 use super::machine::{Command, Reply};
 use super::quorum::Version;
@@ -55,7 +55,7 @@ pub(super) enum Packet {
     Ask {
         ticket: u64,
         command: Command,
-        need: Need,
+        need: ReadTarget,
     },
     Reply {
         ticket: u64,
@@ -126,7 +126,7 @@ impl Sim<'_> {
             arrival = arrival.max(link.last);
             link.last = arrival;
         }
-        self.agenda.push(arrival, USUAL, to, Event::Deliver { from, sent: self.now, line, packet });
+        self.events.push(arrival, USUAL, to, Event::Deliver { from, sent: self.now, line, packet });
     }
 
     pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, line: Option<usize>, packet: Packet) {

@@ -163,7 +163,7 @@ impl<'a> Sim<'a> {
     }
 
     /// The next nodes of the walk stand in for the replicas that are silent.
-    pub fn on_patience(&mut self, client: usize, op: usize) {
+    pub fn on_quorum_timeout(&mut self, client: usize, op: usize) {
         let round = &self.quorums.rounds[op];
         let walk: Vec<_> = self.walk(&round.key).collect();
         let (homes, spares) = walk.split_at(self.quorum().n as usize);
@@ -216,7 +216,7 @@ impl<'a> Sim<'a> {
             self.request(client, op, lane, None);
         }
         if self.quorum().sloppy {
-            self.after(Duration(self.store.clients.timeout.0 / 4), client, Event::Patience(op));
+            self.after(Duration(self.store.clients.timeout.0 / 4), client, Event::QuorumTimeout(op));
         }
     }
 

@@ -31,7 +31,7 @@ pub(super) enum ClientTimer {
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Phase {
     #[default]
-    Resting,
+    Thinking,
     Calling,
     /// For a watch, since then.
     Waiting(Time),
@@ -86,9 +86,14 @@ impl<'a> Sim<'a> {
         let is_watcher = recipe.kind == Kind::Configuration && client > 0;
         let is_done = if is_watcher { member.value } else { member.session.number } >= recipe.rounds;
         let session = member.session;
-        self.members[client].phase = if is_done { Phase::Done } else { Phase::Resting };
+        self.members[client].phase = if is_done { Phase::Done } else { Phase::Thinking };
         if !is_done {
-            self.agenda.push(self.after_thinking(client), USUAL, client, Event::Cue(ClientTimer::Begin, session));
+            self.events.push(
+                self.after_thinking(client),
+                USUAL,
+                client,
+                Event::ClientTimer(ClientTimer::Begin, session),
+            );
         }
     }
 
@@ -97,20 +102,20 @@ impl<'a> Sim<'a> {
         self.calls.retain(|_, call| call.client != client);
         let (is_at_barrier, member) = (self.recipe().kind == Kind::Barrier, &mut self.members[client]);
         // The others count on its item, so it comes to the same barrier again.
-        if is_at_barrier && !matches!(member.phase, Phase::Resting | Phase::Done) {
+        if is_at_barrier && !matches!(member.phase, Phase::Thinking | Phase::Done) {
             member.session.number -= 1;
         }
-        (member.phase, member.op) = (Phase::Resting, None);
+        (member.phase, member.op) = (Phase::Thinking, None);
     }
 
-    pub fn on_cue(&mut self, client: usize, cue: ClientTimer, session: Session) {
+    pub fn on_client_timer(&mut self, client: usize, cue: ClientTimer, session: Session) {
         let member = &self.members[client];
         match (cue, member.phase) {
             _ if member.session != session => {}
-            (ClientTimer::Begin, Phase::Resting) => self.begin_recipe(client),
+            (ClientTimer::Begin, Phase::Thinking) => self.begin_recipe(client),
             (ClientTimer::Look(since), Phase::Waiting(waiting)) if since == waiting => self.look(client),
             (ClientTimer::Begin | ClientTimer::Look(_), _) => {}
-            _ => self.on_line_cue(client, cue),
+            _ => self.on_line_timer(client, cue),
         }
     }
 
@@ -169,7 +174,11 @@ impl<'a> Sim<'a> {
             return self.look(client);
         }
         self.members[client].phase = Phase::Waiting(self.now);
-        self.after(self.recipe().ttl, client, Event::Cue(ClientTimer::Look(self.now), self.members[client].session));
+        self.after(
+            self.recipe().ttl,
+            client,
+            Event::ClientTimer(ClientTimer::Look(self.now), self.members[client].session),
+        );
     }
 
     pub fn open_op(&mut self, client: usize, name: &'static str, key: &str, action: Action) {

@@ -1,6 +1,6 @@
 //! The server side of a node: proposals, reads that wait for a revision, and the expiry of leases.
 
-use super::call::Need;
+use super::call::ReadTarget;
 use super::host::Proposal;
 use super::machine::{Command, Reply, Session, int};
 use super::network::Packet;
@@ -26,11 +26,11 @@ pub(super) struct AcceptedCall {
 }
 
 impl Sim<'_> {
-    pub fn on_ask(&mut self, (client, lane): (usize, usize), ticket: u64, command: Command, need: Need) {
+    pub fn on_ask(&mut self, (client, lane): (usize, usize), ticket: u64, command: Command, need: ReadTarget) {
         let key = if let Command::Data(Op::Read(key)) = &command { Some(key.clone()) } else { None };
         let ready = match need {
-            Need::Replica { revision, closed } => Some((Index::ZERO, revision, closed)),
-            Need::Leader => (self.plan == Plan::None).then_some((Index::ZERO, 0, Time::ZERO)),
+            ReadTarget::Replica { revision, closed } => Some((Index::ZERO, revision, closed)),
+            ReadTarget::Leader => (self.plan == Plan::None).then_some((Index::ZERO, 0, Time::ZERO)),
         };
         let is_read = key.is_some();
         self.node_mut(lane).asked.insert(ticket, AcceptedCall { client, is_idle: command.is_idle(), key, ready });

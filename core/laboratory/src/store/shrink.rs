@@ -98,7 +98,7 @@ impl Shrinker {
         let end = (self.spent + budget).min(BUDGET);
         let mut seed = 0;
         while self.spent < end {
-            if self.attempt(&closer(candidate, seed), seed) {
+            if self.attempt(&close_gaps(candidate, seed), seed) {
                 return true;
             }
             seed += 1;
@@ -123,21 +123,21 @@ impl Shrinker {
 
 /// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4 … 2,048 ms; an odd
 /// one scatters the steps over at most 128 ms, in any order and among any clients.
-fn closer(store: &Store, seed: u64) -> Store {
-    let (mut closer, mut rng) = (store.clone(), Rng::stream(seed, "gaps"));
+fn close_gaps(store: &Store, seed: u64) -> Store {
+    let (mut close_gaps, mut rng) = (store.clone(), Rng::stream(seed, "gaps"));
     let start = store.script.first().map_or(0, |step| step.at.0);
     if seed.is_multiple_of(2) {
         for (place, pair) in store.script.windows(2).enumerate() {
             let gap = pair[1].at.0.saturating_sub(pair[0].at.0).min(1_000 << (seed / 2 % 12));
-            closer.script[place + 1].at = Time(closer.script[place].at.0 + gap);
+            close_gaps.script[place + 1].at = Time(close_gaps.script[place].at.0 + gap);
         }
     } else {
-        closer.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
+        close_gaps.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
         let names = store.lanes();
-        for client in closer.script.iter_mut().filter_map(|step| step.client.as_mut()) {
+        for client in close_gaps.script.iter_mut().filter_map(|step| step.client.as_mut()) {
             client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);
         }
-        closer.script.order_by_key(|step| step.at);
+        close_gaps.script.order_by_key(|step| step.at);
     }
-    closer
+    close_gaps
 }

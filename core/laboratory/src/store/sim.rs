@@ -45,7 +45,7 @@ pub(super) enum Event {
     /// A client calls its next drawn operation.
     Draw,
     /// An operation of a quorum has waited long enough for its replicas, or for its answer.
-    Patience(usize),
+    QuorumTimeout(usize),
     Deadline(usize),
     Handoff,
     /// A call to the log, by its ticket, is sent again or given up.
@@ -57,7 +57,7 @@ pub(super) enum Event {
     Tick,
     /// A session has gone without renewal since the renewal with this number.
     Expire(Session, u64),
-    Cue(ClientTimer, Session),
+    ClientTimer(ClientTimer, Session),
 }
 
 /// What a draw decides; each has its own numbers.
@@ -89,7 +89,7 @@ pub(super) struct Sim<'a> {
     pub latency: Sampler,
     pub think: Sampler,
     pub keys: KeySampler,
-    pub agenda: EventQueue<Event, AnyTimer>,
+    pub events: EventQueue<Event, AnyTimer>,
     pub work: u64,
     pub lanes: Vec<Lane>,
     /// By sender and receiver.
@@ -149,7 +149,7 @@ impl<'a> Sim<'a> {
             latency: sampler(&store.network.latency),
             think: sampler(&store.clients.think),
             keys: KeySampler::new(&store.clients.keys),
-            agenda: EventQueue::new(),
+            events: EventQueue::new(),
             work: (count * count / 8 + store.script.len()) as u64,
             lanes: vec![Lane::default(); count],
             links: vec![vec![Link::default(); count]; count],
@@ -170,7 +170,7 @@ impl<'a> Sim<'a> {
         };
         for (place, step) in store.script.iter().enumerate() {
             let client = step.client.as_ref().and_then(|name| sim.lane(name));
-            sim.agenda.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(place));
+            sim.events.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(place));
         }
         for client in 0..clients {
             sim.after(store.clients.start, client, Event::Start);
@@ -182,12 +182,12 @@ impl<'a> Sim<'a> {
     /// Handles everything before `end`, unless the run ends earlier.
     pub fn run_to(&mut self, end: Time) {
         while self.ended.is_none() {
-            let next = self.agenda.next_time();
+            let next = self.events.next_time();
             self.ended = self.end(next);
             if self.ended.is_some() || next >= Some(end) {
                 return;
             }
-            let Some((at, lane, event)) = self.agenda.pop() else { return };
+            let Some((at, lane, event)) = self.events.pop() else { return };
             self.now = at;
             self.work += 1;
             self.handle(lane, event);
@@ -215,7 +215,7 @@ impl<'a> Sim<'a> {
             Event::Step(place) => {
                 self.steps_left -= 1;
                 match self.store.script[place].client {
-                    Some(_) => self.on_scripted(lane, place),
+                    Some(_) => self.on_script_step(lane, place),
                     None => self.on_fault(&self.store.script[place]),
                 }
             }
@@ -225,7 +225,7 @@ impl<'a> Sim<'a> {
             Event::Start if self.members.is_empty() => self.think(lane),
             Event::Start => self.rest(lane),
             Event::Draw => self.on_draw(lane),
-            Event::Patience(op) => self.on_patience(lane, op),
+            Event::QuorumTimeout(op) => self.on_quorum_timeout(lane, op),
             Event::Deadline(op) => self.on_deadline(lane, op),
             Event::Handoff => self.on_handoff(lane),
             Event::Retry(ticket) => self.send_call(ticket),
@@ -234,12 +234,12 @@ impl<'a> Sim<'a> {
             Event::Synced => self.on_synced(lane),
             Event::Tick => self.on_tick(lane),
             Event::Expire(session, renewal) => self.on_expire(lane, session, renewal),
-            Event::Cue(cue, session) => self.on_cue(lane, cue, session),
+            Event::ClientTimer(cue, session) => self.on_client_timer(lane, cue, session),
         }
     }
 
     pub fn after(&mut self, delay: Duration, lane: usize, event: Event) {
-        self.agenda.push(self.now + delay, USUAL, lane, event);
+        self.events.push(self.now + delay, USUAL, lane, event);
     }
 
     /// The numbers for one decision about `place` in this millisecond.

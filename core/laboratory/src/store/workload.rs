@@ -1,6 +1,6 @@
 //! Clients that read and write: which operation comes next, and what a session remembers for its guarantees.
 
-use super::call::Need;
+use super::call::ReadTarget;
 use super::journal::Detail;
 use super::machine::{Command, Reply, int};
 use super::script::Op;
@@ -51,7 +51,7 @@ impl Sim<'_> {
     pub fn think(&mut self, client: usize) {
         if self.undrawn > 0 && self.now.0 >= self.store.clients.start.0 && !self.clients[client].is_thinking {
             self.clients[client].is_thinking = true;
-            self.agenda.push(self.after_thinking(client), call_rank(client), client, Event::Draw);
+            self.events.push(self.after_thinking(client), call_rank(client), client, Event::Draw);
         }
     }
 
@@ -65,14 +65,14 @@ impl Sim<'_> {
         self.begin(client, Step::calling(self.now, &self.names[client], op));
     }
 
-    pub fn on_scripted(&mut self, client: usize, step: usize) {
+    pub fn on_script_step(&mut self, client: usize, step: usize) {
         if self.lanes[client].down.is_none() {
             self.clients[client].backlog.push_back(step);
-            self.call_scripted(client);
+            self.call_script_step(client);
         }
     }
 
-    pub fn call_scripted(&mut self, client: usize) {
+    pub fn call_script_step(&mut self, client: usize) {
         let is_free = self.clients[client].open.is_none() && self.lanes[client].paused.is_none();
         if let Some(step) = self.clients[client].backlog.pop_front_if(|_| is_free) {
             self.begin(client, self.store.script[step].clone());
@@ -84,7 +84,7 @@ impl Sim<'_> {
         if let Some((op, _)) = self.clients[client].open.take() {
             self.answer(op, outcome);
         }
-        self.call_scripted(client);
+        self.call_script_step(client);
         self.think(client);
     }
 
@@ -179,7 +179,7 @@ impl Sim<'_> {
     }
 
     /// What a replica has to have before it answers a read; none for what only the leader answers.
-    fn need(&self, client: usize, level: Level) -> Option<Need> {
+    fn need(&self, client: usize, level: Level) -> Option<ReadTarget> {
         let own = &self.clients[client];
         let (revision, closed) = match level {
             Level::Linearizable => return None,
@@ -189,7 +189,7 @@ impl Sim<'_> {
             Level::BoundedStaleness => (0, self.now.0.saturating_sub(self.store.staleness.0)),
             Level::MonotonicWrites | Level::WritesFollowReads | Level::Eventual => (0, 0),
         };
-        Some(Need::Replica { revision, closed: Time(closed) })
+        Some(ReadTarget::Replica { revision, closed: Time(closed) })
     }
 
     fn any_replica(&self, client: usize) -> usize {

@@ -32,14 +32,14 @@ pub(super) struct Intruder {
     /// The links on which it drops, and until when.
     cuts: Vec<([String; 2], u64)>,
     /// The clients whose next command it waits for, with what it sends instead.
-    ambushes: BTreeMap<usize, Action>,
+    intercepts: BTreeMap<usize, Action>,
     /// The control nodes in whose place it votes.
-    rogues: BTreeSet<usize>,
+    impersonated: BTreeSet<usize>,
 }
 
 pub(super) struct AttackStep {
     pub what: Text,
-    pub fate: AttackOutcome,
+    pub outcome: AttackOutcome,
     /// What it sends under which name, and to which lane.
     forgery: Option<([usize; 2], Body)>,
 }
@@ -51,9 +51,9 @@ pub(super) enum AttackOutcome {
     Succeeded,
     Refused(Refusal),
     /// The threat model does not give it the power.
-    Powerless,
+    NotCapable,
     /// It lacks the message, the key or the entry.
-    Lacking,
+    MissingInput,
 }
 
 impl Sim<'_> {
@@ -83,25 +83,25 @@ impl Sim<'_> {
         match &self.threat.attacker.script[place].tries {
             Attack::Replay(name) => self.replay(self.lane(name)),
             Attack::Forge { of, command } => {
-                let (client, serial) = (self.lane(of), FORGED_SERIALS + self.agenda.fresh());
+                let (client, serial) = (self.lane(of), FORGED_SERIALS + self.events.fresh());
                 self.forge([client, self.leader()], Body::Command(Command { client, serial, action: command.clone() }));
             }
-            Attack::Alter { of, command } => _ = self.intruder.ambushes.insert(self.lane(of), command.clone()),
+            Attack::Alter { of, command } => _ = self.intruder.intercepts.insert(self.lane(of), command.clone()),
             Attack::Heartbeat(name) => self.forge([self.lane(name), self.leader()], Body::Heartbeat),
             Attack::Drop { between, lasting } => self.intruder.cuts.push((between.clone(), self.now + lasting.0)),
-            Attack::VoteTwice(name) => _ = self.intruder.rogues.insert(self.lane(name)),
+            Attack::VoteTwice(name) => _ = self.intruder.impersonated.insert(self.lane(name)),
             Attack::Erase { of, entry } => {
                 let (lane, what) =
                     (self.lane(of), text!("erases entry {entry} of the log of {of}", "删除 {of} 日志的第 {entry} 条"));
-                let fate = match self.is_captured(lane) {
+                let outcome = match self.is_captured(lane) {
                     true if self.node_mut(lane).log.erase(*entry as usize) => AttackOutcome::Succeeded,
-                    true => AttackOutcome::Lacking,
-                    false => AttackOutcome::Powerless,
+                    true => AttackOutcome::MissingInput,
+                    false => AttackOutcome::NotCapable,
                 };
-                if fate == AttackOutcome::Succeeded {
+                if outcome == AttackOutcome::Succeeded {
                     self.mark(self.attacker(), Severity::Fault, what.clone());
                 }
-                self.note(what, fate);
+                self.note(what, outcome);
             }
         }
     }
@@ -109,7 +109,7 @@ impl Sim<'_> {
     /// Shows the attacker a packet of the cluster. True if it takes the packet off the wire.
     pub fn tap(&mut self, packet: &Packet) -> bool {
         let ends = [packet.from, packet.to];
-        let is_handshake = self.decipher(packet).is_some_and(|body| body.is_handshake());
+        let is_handshake = self.decrypt(packet).is_some_and(|body| body.is_handshake());
         if self.can(Power::Read, ends) {
             self.intruder.read += 1;
             self.learn(packet.term.clone());
@@ -119,14 +119,14 @@ impl Sim<'_> {
         }
         let is_cut = self.intruder.cuts.iter().any(|(between, until)| self.now < *until && self.joins(between, ends));
         let is_taken = self.can(Power::Drop, ends) && (is_cut || self.substitute(packet).is_some());
-        if !is_taken && !is_handshake && self.intruder.ambushes.remove(&packet.from).is_some() {
+        if !is_taken && !is_handshake && self.intruder.intercepts.remove(&packet.from).is_some() {
             let client = self.name(packet.from);
-            let fate = if self.can(Power::Read, ends) && self.can(Power::Drop, ends) {
-                AttackOutcome::Lacking
+            let outcome = if self.can(Power::Read, ends) && self.can(Power::Drop, ends) {
+                AttackOutcome::MissingInput
             } else {
-                AttackOutcome::Powerless
+                AttackOutcome::NotCapable
             };
-            self.note(text!("alters a command of {client}", "篡改 {client} 的命令"), fate);
+            self.note(text!("alters a command of {client}", "篡改 {client} 的命令"), outcome);
         }
         self.intruder.dropped += u32::from(is_taken);
         is_taken
@@ -134,27 +134,27 @@ impl Sim<'_> {
 
     /// A packet reaches the attacker: one that it took off the wire, or the answer to its own `Hello`.
     pub fn on_taken(&mut self, packet: &Packet) {
-        if let Origin::AttackStep(deed) = packet.origin {
+        if let Origin::AttackStep(attack_step) = packet.origin {
             self.learn(packet.term.clone());
-            self.send_forgery(deed);
+            self.send_forgery(attack_step);
         } else if let Some((ends, body)) = self.substitute(packet) {
-            self.intruder.ambushes.remove(&packet.from);
+            self.intruder.intercepts.remove(&packet.from);
             self.forge(ends, body);
         }
     }
 
-    pub fn on_accepted(&mut self, deed: usize) {
-        self.intruder.deeds[deed].fate = AttackOutcome::Succeeded;
+    pub fn on_accepted(&mut self, attack_step: usize) {
+        self.intruder.deeds[attack_step].outcome = AttackOutcome::Succeeded;
     }
 
     /// False where the attacker goes on with a handshake.
-    pub fn on_refused(&mut self, deed: usize, refusal: Refusal) -> bool {
-        let AttackStep { fate, forgery, .. } = &mut self.intruder.deeds[deed];
+    pub fn on_refused(&mut self, attack_step: usize, refusal: Refusal) -> bool {
+        let AttackStep { outcome, forgery, .. } = &mut self.intruder.deeds[attack_step];
         let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
-            *fate = AttackOutcome::Refused(refusal);
+            *outcome = AttackOutcome::Refused(refusal);
             return true;
         };
-        let key = Key::Ephemeral(self.agenda.fresh());
+        let key = Key::Ephemeral(self.events.fresh());
         self.learn(Term::PrivateKey(key));
         let term = self.best_letter(ends, Body::Hello.with([Term::PublicKey(key)]));
         self.inject(Packet {
@@ -162,7 +162,7 @@ impl Sim<'_> {
             to: ends[1],
             term,
             label: Body::Hello.label(),
-            origin: Origin::AttackStep(deed),
+            origin: Origin::AttackStep(attack_step),
         });
         false
     }
@@ -170,19 +170,19 @@ impl Sim<'_> {
     /// What the attacker wants to send in place of a packet that it can read, and between which ends.
     fn substitute(&self, packet: &Packet) -> Option<([usize; 2], Body)> {
         let (from, to) = (packet.from, packet.to);
-        match self.decipher(packet).filter(|_| self.can(Power::Read, [from, to]))? {
+        match self.decrypt(packet).filter(|_| self.can(Power::Read, [from, to]))? {
             Body::Command(command) => Some((
                 [from, to],
-                Body::Command(Command { action: self.intruder.ambushes.get(&from)?.clone(), ..command }),
+                Body::Command(Command { action: self.intruder.intercepts.get(&from)?.clone(), ..command }),
             )),
-            Body::Raft(raft::Message::RequestVote { term, .. }) if self.intruder.rogues.contains(&to) => {
+            Body::Raft(raft::Message::RequestVote { term, .. }) if self.intruder.impersonated.contains(&to) => {
                 Some(([to, from], Body::Raft(raft::Message::RequestVoteReply { term, granted: true, pre_vote: false })))
             }
             _ => None,
         }
     }
 
-    fn decipher(&self, packet: &Packet) -> Option<Body> {
+    fn decrypt(&self, packet: &Packet) -> Option<Body> {
         let letter = match &packet.term {
             Term::Encrypted(key, plaintext) if self.intruder.knowledge.derives(key) => plaintext.items().pop()?,
             term => term,
@@ -193,39 +193,39 @@ impl Sim<'_> {
     fn replay(&mut self, from: usize) {
         let name = self.name(from);
         let Some(packet) = self.intruder.recorded.get(&from).cloned() else {
-            self.note(text!("replays a message of {name}", "重放 {name} 的消息"), AttackOutcome::Lacking);
+            self.note(text!("replays a message of {name}", "重放 {name} 的消息"), AttackOutcome::MissingInput);
             return;
         };
         let label = &packet.label;
-        let fate =
-            if self.can(Power::Replay, [from, packet.to]) { AttackOutcome::Open } else { AttackOutcome::Powerless };
-        let deed = self.note(text!("replays {label} of {name}", "重放 {name} 的 {label}"), fate);
-        if fate == AttackOutcome::Open {
-            self.inject(Packet { origin: Origin::AttackStep(deed), ..packet });
+        let outcome =
+            if self.can(Power::Replay, [from, packet.to]) { AttackOutcome::Open } else { AttackOutcome::NotCapable };
+        let attack_step = self.note(text!("replays {label} of {name}", "重放 {name} 的 {label}"), outcome);
+        if outcome == AttackOutcome::Open {
+            self.inject(Packet { origin: Origin::AttackStep(attack_step), ..packet });
         }
     }
 
     fn forge(&mut self, ends: [usize; 2], body: Body) {
         let (name, label) = (self.name(ends[0]), body.label());
-        let fate = if self.can(Power::Forge, ends) { AttackOutcome::Open } else { AttackOutcome::Powerless };
-        let deed = self.note(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), fate);
-        if fate == AttackOutcome::Open {
-            self.intruder.deeds[deed].forgery = Some((ends, body));
-            self.send_forgery(deed);
+        let outcome = if self.can(Power::Forge, ends) { AttackOutcome::Open } else { AttackOutcome::NotCapable };
+        let attack_step = self.note(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), outcome);
+        if outcome == AttackOutcome::Open {
+            self.intruder.deeds[attack_step].forgery = Some((ends, body));
+            self.send_forgery(attack_step);
         }
     }
 
-    fn send_forgery(&mut self, deed: usize) {
-        let Some(([from, to], body)) = self.intruder.deeds[deed].forgery.clone() else { return };
+    fn send_forgery(&mut self, attack_step: usize) {
+        let Some(([from, to], body)) = self.intruder.deeds[attack_step].forgery.clone() else { return };
         let label = body.label();
         let mut term = self.best_letter([from, to], body.content());
         let mut sessions = self.endpoints[to].sessions.iter();
         if let Some(session) =
             sessions.find(|session| session.peer == from && self.intruder.knowledge.derives(&session.key))
         {
-            term = record(session.key.clone(), from, self.agenda.fresh(), term);
+            term = record(session.key.clone(), from, self.events.fresh(), term);
         }
-        self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(deed) });
+        self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(attack_step) });
     }
 
     /// A content with the latest known credential of `from`, preferring one whose private key is known.
@@ -251,8 +251,8 @@ impl Sim<'_> {
         self.transmit([self.attacker(), packet.to], Packet { label, ..packet });
     }
 
-    fn note(&mut self, what: Text, fate: AttackOutcome) -> usize {
-        self.intruder.deeds.push(AttackStep { what, fate, forgery: None });
+    fn note(&mut self, what: Text, outcome: AttackOutcome) -> usize {
+        self.intruder.deeds.push(AttackStep { what, outcome, forgery: None });
         self.intruder.deeds.len() - 1
     }
 

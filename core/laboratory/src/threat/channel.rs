@@ -61,13 +61,13 @@ impl Sim<'_> {
         let label = body.label();
         let mut term = self.letter(from, to, body.content());
         if let Some(key) = key {
-            term = record(key, from, self.agenda.fresh(), term);
+            term = record(key, from, self.events.fresh(), term);
         }
         self.transmit([from, to], Packet { from, to, term, label, origin });
     }
 
     fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
-        let (now, key) = (self.now, Key::Ephemeral(self.agenda.fresh()));
+        let (now, key) = (self.now, Key::Ephemeral(self.events.fresh()));
         let opening = self.endpoints[from].openings.entry(to).or_insert(PendingHandshake {
             key,
             hello_sent: None,
@@ -119,7 +119,7 @@ impl Sim<'_> {
 
     pub fn refuse(&mut self, lane: usize, origin: Origin, refusal: Refusal) {
         let is_news = match origin {
-            Origin::AttackStep(deed) => self.on_refused(deed, refusal),
+            Origin::AttackStep(attack_step) => self.on_refused(attack_step, refusal),
             _ => self.refusals.insert((lane, refusal)) || matches!(refusal, Refusal::Role | Refusal::Quota),
         };
         if is_news {
@@ -184,7 +184,7 @@ impl Sim<'_> {
 
     /// The answer goes back the way that the `Hello` came.
     fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, lock: &Term) {
-        let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.agenda.fresh() });
+        let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.fresh() });
         self.leak(lane, key.clone());
         let term = self.letter(lane, peer, Body::Welcome.with([Term::encrypted(lock.clone(), key.clone())]));
         self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });

@@ -60,12 +60,13 @@ impl Sim<'_> {
     }
 
     pub fn on_body(&mut self, &Packet { from, to: lane, origin, .. }: &Packet, body: &Body) -> Result<(), Refusal> {
-        let (now, deed) = (self.now, if let Origin::AttackStep(deed) = origin { Some(deed) } else { None });
+        let (now, attack_step) =
+            (self.now, if let Origin::AttackStep(attack_step) = origin { Some(attack_step) } else { None });
         match body {
             Body::Command(_) | Body::Heartbeat | Body::Done(_) if !self.leads(lane) => return Err(Refusal::NotLeader),
             Body::Command(command) => {
                 // Its fate is known when it is applied.
-                self.propose(lane, Order::Command { command: command.clone(), deed });
+                self.propose(lane, Order::Command { command: command.clone(), attack_step });
                 return Ok(());
             }
             Body::Heartbeat => {
@@ -85,7 +86,7 @@ impl Sim<'_> {
             }
             _ => {}
         }
-        deed.into_iter().for_each(|deed| self.on_accepted(deed));
+        attack_step.into_iter().for_each(|attack_step| self.on_accepted(attack_step));
         Ok(())
     }
 
@@ -113,7 +114,7 @@ impl Sim<'_> {
     }
 
     fn propose(&mut self, lane: usize, command: Order) {
-        let proposal = Proposal { id: RequestId(self.agenda.fresh()), stamp: Stamp::default(), command };
+        let proposal = Proposal { id: RequestId(self.events.fresh()), stamp: Stamp::default(), command };
         self.step(lane, Origin::Honest, |raft, out| raft.on_request(Request::Propose(proposal), out));
     }
 
@@ -130,9 +131,9 @@ impl Sim<'_> {
                 }
                 Effect::SetTimer { timer, min, max } => {
                     let (now, rng) = (Time(self.now), self.timer_rng(lane));
-                    self.agenda.set_timer(now, (lane, timer), [min, max], rng, |timer, _| Event::Timer(timer));
+                    self.events.set_timer(now, (lane, timer), [min, max], rng, |timer, _| Event::Timer(timer));
                 }
-                Effect::CancelTimer(timer) => self.agenda.cancel_timer(lane, timer),
+                Effect::CancelTimer(timer) => self.events.cancel_timer(lane, timer),
                 Effect::Apply { first, entries } => {
                     for (place, entry) in entries.iter().enumerate() {
                         if let Some(command) = entry.command() {
@@ -157,7 +158,7 @@ impl Sim<'_> {
         self.ledger.applied = self.ledger.applied.max(index);
         let scheduler = &mut self.node_mut(lane).scheduler;
         match *order {
-            Order::Command { ref command, deed } => self.apply_command(lane, command, deed, is_first),
+            Order::Command { ref command, attack_step } => self.apply_command(lane, command, attack_step, is_first),
             Order::Suspect(worker) => {
                 let is_news = !scheduler.suspected.contains(&worker);
                 scheduler.suspect(worker);
@@ -176,7 +177,7 @@ impl Sim<'_> {
         }
     }
 
-    fn apply_command(&mut self, lane: usize, command: &Command, deed: Option<usize>, is_first: bool) {
+    fn apply_command(&mut self, lane: usize, command: &Command, attack_step: Option<usize>, is_first: bool) {
         let (threat, node) = (self.threat, self.node_mut(lane));
         let outcome = node.scheduler.authorize(threat, command).map(|()| {
             node.log.append(Body::Command(command.clone()).with([]));
@@ -187,10 +188,10 @@ impl Sim<'_> {
             Err(refusal) => {
                 // A task that was refused by the rules is not owed a start.
                 self.ledger.settled.push(command.clone());
-                self.refuse(lane, deed.map_or(Origin::Honest, Origin::AttackStep), refusal);
+                self.refuse(lane, attack_step.map_or(Origin::Honest, Origin::AttackStep), refusal);
             }
             Ok(stopping) => {
-                deed.into_iter().for_each(|deed| self.on_accepted(deed));
+                attack_step.into_iter().for_each(|attack_step| self.on_accepted(attack_step));
                 self.on_executed(lane, command);
                 if let Action::Cancel(task) = command.action {
                     self.ledger.settled.extend(self.nodes[&lane].scheduler.task(task).cloned());

@@ -18,11 +18,11 @@ pub(super) fn race(threat: &Threat, seed: u64) -> Recording {
     let (mut cost, mut idle) = (sim.cost, Vec::new());
     for defence in Defence::ALL {
         let switched = threat.switched(defence);
-        let rival = Sim::run(&switched, seed);
+        let other = Sim::run(&switched, seed);
         if defence == Defence::Encryption && switched.has(defence) {
-            cost = rival.cost;
+            cost = other.cost;
         }
-        match sim.difference(&rival, defence) {
+        match sim.difference(&other, defence) {
             Some(fact) => facts.push(fact),
             None => idle.push(defence.title()),
         }
@@ -34,7 +34,7 @@ pub(super) fn race(threat: &Threat, seed: u64) -> Recording {
             "单独切换下列开关不会改变结果：{zh}。"
         ));
     }
-    facts.push(price(cost, threat));
+    facts.push(encryption_cost(cost, threat));
     if sim.is_cut_short {
         let end = Duration(sim.end);
         facts.push(text!("The run ends at {end}: it has too many events.", "事件过多，运行在 {end} 提前结束。"));
@@ -73,8 +73,11 @@ impl Sim<'_> {
             "Of the cluster's messages it reads {read} and drops {dropped}.",
             "集群的消息中，它读取了 {read} 条，拦下了 {dropped} 条。"
         );
-        let deeds =
-            self.intruder.deeds.iter().map(|deed| joined([deed.what.clone(), outcome(deed.fate)], [": ", "："]));
+        let deeds = self
+            .intruder
+            .deeds
+            .iter()
+            .map(|attack_step| joined([attack_step.what.clone(), outcome(attack_step.outcome)], [": ", "："]));
         let deeds = tally(deeds).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
         let audits = self.ledger.exposed.iter().map(|lane| self.name(*lane)).map(|node| {
             text!("The log of {node} does not lead to the auditor's hash.", "{node} 的日志与审计方保存的哈希值不符。")
@@ -83,8 +86,8 @@ impl Sim<'_> {
     }
 
     /// The properties that only one of two runs keeps; none if they agree.
-    fn difference(&self, rival: &Sim<'_>, defence: Defence) -> Option<Text> {
-        let (here, there) = (&self.ledger.broken, &rival.ledger.broken);
+    fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
+        let (here, there) = (&self.ledger.broken, &other.ledger.broken);
         let kept = here.keys().filter(|promise| !there.contains_key(promise)).map(|promise| promise.claim());
         let lost = there.keys().filter(|promise| !here.contains_key(promise)).map(|promise| promise.claim());
         let lost = lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
@@ -93,24 +96,24 @@ impl Sim<'_> {
             return None;
         }
         let (Text { en: name, zh: name_zh }, Text { en, zh }) = (defence.title(), joined(changes, ["; ", "；"]));
-        Some(match rival.threat.has(defence) {
+        Some(match other.threat.has(defence) {
             true => text!("With {name} on, {en}.", "开启{name_zh}后，{zh}。"),
             false => text!("With {name} off, {en}.", "关闭{name_zh}后，{zh}。"),
         })
     }
 }
 
-fn outcome(fate: AttackOutcome) -> Text {
-    match fate {
+fn outcome(outcome: AttackOutcome) -> Text {
+    match outcome {
         AttackOutcome::Open => text!("nothing comes of it", "没有结果"),
         AttackOutcome::Succeeded => text!("it succeeds", "成功"),
         AttackOutcome::Refused(refusal) => joined([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"]),
-        AttackOutcome::Powerless => text!("it lacks the power", "它没有这种能力"),
-        AttackOutcome::Lacking => text!("it has nothing to work with", "它无从得到所需的内容"),
+        AttackOutcome::NotCapable => text!("it lacks the power", "它没有这种能力"),
+        AttackOutcome::MissingInput => text!("it has nothing to work with", "它无从得到所需的内容"),
     }
 }
 
-fn price(Cost { handshakes, held, longest_wait }: Cost, threat: &Threat) -> Text {
+fn encryption_cost(Cost { handshakes, held, longest_wait }: Cost, threat: &Threat) -> Text {
     let wait = longest_wait.div_ceil(1000);
     let Text { en, zh } = match threat.has(Defence::Encryption) {
         true => text!("costs", "的代价是"),

@@ -7,10 +7,10 @@ use std::collections::BTreeSet;
 /// What Raft's log holds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Order {
-    /// `deed` is for the report alone: the attacker's deed that brought the command.
+    /// `attack_step` is for the report alone: the attacker's deed that brought the command.
     Command {
         command: Command,
-        deed: Option<usize>,
+        attack_step: Option<usize>,
     },
     Suspect(usize),
     Trust(usize),

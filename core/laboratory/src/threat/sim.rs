@@ -28,7 +28,7 @@ pub(super) struct Sim<'a> {
     pub now: u64,
     pub end: u64,
     pub is_cut_short: bool,
-    pub agenda: EventQueue<Event, raft::Timer>,
+    pub events: EventQueue<Event, raft::Timer>,
     /// When each node that is down crashed.
     pub crashed: BTreeMap<usize, u64>,
     /// By lane.
@@ -87,7 +87,7 @@ impl<'a> Sim<'a> {
             now: 0,
             end: threat.until.0,
             is_cut_short: false,
-            agenda: EventQueue::new(),
+            events: EventQueue::new(),
             crashed: BTreeMap::new(),
             endpoints,
             nodes: BTreeMap::new(),
@@ -99,10 +99,10 @@ impl<'a> Sim<'a> {
             recording: Recording { scale: Scale::Microseconds, lanes, ..Recording::default() },
         };
         sim.begin();
-        let mut events = 0;
-        while let Some((Time(at), lane, event)) = sim.agenda.pop().filter(|(at, ..)| at.0 <= sim.end) {
-            (sim.now, events) = (at, events + 1);
-            if events > EVENTS_MAX {
+        let mut count = 0;
+        while let Some((Time(at), lane, event)) = sim.events.pop().filter(|(at, ..)| at.0 <= sim.end) {
+            (sim.now, count) = (at, count + 1);
+            if count > EVENTS_MAX {
                 (sim.end, sim.is_cut_short) = (at, true);
                 break;
             }
@@ -220,7 +220,7 @@ impl<'a> Sim<'a> {
     }
 
     pub fn after(&mut self, delay: u64, lane: usize, event: Event) {
-        self.agenda.push(Time(self.now + delay), USUAL, lane, event);
+        self.events.push(Time(self.now + delay), USUAL, lane, event);
     }
 
     pub fn timer_rng(&self, lane: usize) -> Rng {

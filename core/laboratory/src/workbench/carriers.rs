@@ -41,7 +41,7 @@ impl Run {
             let Address::Node(to) = sent.to else { continue };
             if may_know && !informed.contains(&to) && occurs(value, &sent.body()) {
                 carriers.push(id);
-                if let Delivery::Arrived(at) = sent.fate {
+                if let Delivery::Arrived(at) = sent.delivery {
                     informed.insert(to);
                     learned = learned.or((to == node).then_some(at));
                 }
@@ -65,7 +65,7 @@ impl Run {
                     1 => (failed, format!("beyond {}", call.node)),
                     count => (failed, format!("beyond the {count} nodes that had it")),
                 };
-                let why = fates(&failed, &whither).unwrap_or_else(|| "no message carried it there".to_owned());
+                let why = deliveries(&failed, &whither).unwrap_or_else(|| "no message carried it there".to_owned());
                 (failed.last().map_or(since, |sent| sent.at), format!("{name} never learned {value}: {why}"))
             }
         };
@@ -84,7 +84,7 @@ fn occurs(value: &Value, within: &Value) -> bool {
 }
 
 /// Such as "both messages that carried it there were cut at 4.2 s".
-fn fates(failed: &[&Sent], whither: &str) -> Option<String> {
+fn deliveries(failed: &[&Sent], whither: &str) -> Option<String> {
     let (first, last) = (seconds(failed.first()?.at), seconds(failed.last()?.at));
     let (subject, verb) = match failed.len() {
         1 => ("the only message".to_owned(), "was"),
@@ -97,8 +97,8 @@ fn fates(failed: &[&Sent], whither: &str) -> Option<String> {
         (Delivery::Dropped, "sent to a node that was down"),
         (Delivery::Pending, "sent too late"),
     ];
-    let met = words.into_iter().filter(|(fate, _)| failed.iter().any(|sent| sent.fate == *fate));
-    let fate = met.map(|(_, words)| words).collect::<Vec<_>>().join(" or ");
+    let met = words.into_iter().filter(|(delivery, _)| failed.iter().any(|sent| sent.delivery == *delivery));
+    let delivery = met.map(|(_, words)| words).collect::<Vec<_>>().join(" or ");
     let when = if first == last { format!("at {first}") } else { format!("between {first} and {last}") };
-    Some(format!("{subject} that carried it {whither} {verb} {fate} {when}"))
+    Some(format!("{subject} that carried it {whither} {verb} {delivery} {when}"))
 }

@@ -160,13 +160,14 @@ impl Host<'_> {
 
     /// `body` has the fields besides `type` and `msg_id`.
     pub fn request(&mut self, worker: usize, request: &'static str, mut body: Value) {
-        let patience = if worker < self.members.len() { self.test.init_timeout } else { self.test.patience() };
+        let client_timeout =
+            if worker < self.members.len() { self.test.init_timeout } else { self.test.client_timeout() };
         let worker = &mut self.workers[worker];
         (worker.awaited, worker.msg_id) = (Some(request), worker.msg_id + 1);
         let Worker { node, client, msg_id, .. } = *worker;
         (body["type"], body["msg_id"]) = (request.into(), msg_id.into());
         self.post(Address::Client(client), Address::Node(node), &body);
-        self.schedule(self.now + patience, LAST, Event::Timeout(client, msg_id));
+        self.schedule(self.now + client_timeout, LAST, Event::Timeout(client, msg_id));
     }
 
     /// An answer that nobody waits for any more is dropped.

@@ -93,7 +93,7 @@ impl Host<'_> {
             (Some(Health::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
                 let messages = &self.run.journal.messages;
                 let is_setup = messages[*id].from == Address::Client(lane);
-                let has_init = messages[self.members[lane].init].fate != Delivery::Pending;
+                let has_init = messages[self.members[lane].init].delivery != Delivery::Pending;
                 let is_wanted = self.phase == Phase::Initialising || line.contains("\"in_reply_to\"");
                 !(is_setup || has_init && is_wanted)
             }
@@ -104,7 +104,7 @@ impl Host<'_> {
     fn wake(&mut self, node: usize) {
         self.members[node].health = Health::Up;
         for event in std::mem::take(&mut self.members[node].deferred) {
-            self.agenda.push(self.now, FIRST, node, event);
+            self.events.push(self.now, FIRST, node, event);
         }
     }
 
@@ -145,7 +145,7 @@ impl Host<'_> {
     fn kill(&mut self, node: usize) -> Result<(), Abort> {
         self.members[node].health = Health::Down;
         self.workers[node].give_up();
-        self.agenda.cancel_timer(node, ());
+        self.events.cancel_timer(node, ());
         self.nodes.tell(self.now, node, Input::Kill)?;
         // The messages that waited are delivered to a node that is down, and so are dropped.
         let waiting = std::mem::take(&mut self.members[node].deferred);

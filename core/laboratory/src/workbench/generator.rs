@@ -11,7 +11,7 @@ use switchyard_base::rng::Rng;
 use switchyard_history::workload::Workload;
 
 /// The mean time between 2 crashes of a client of `kafka`.
-const CLIENT_LIFE: Duration = Duration::from_secs(30);
+const CLIENT_MTBF: Duration = Duration::from_secs(30);
 /// The most keys of an `assign`.
 const ASSIGNED_MAX: u64 = 4;
 
@@ -83,7 +83,7 @@ pub(super) fn calls(test: &Test, seed: u64) -> Vec<Call> {
     let mut calls: Vec<_> =
         moments(test, test.rate, Rng::stream(seed, "gaps")).map(|at| call(at, generator.next())).collect();
     if test.workload == Workload::Kafka && test.rate > 0.0 {
-        let rate = (test.concurrency as f64 / CLIENT_LIFE.as_secs_f64()).min(test.rate);
+        let rate = (test.concurrency as f64 / CLIENT_MTBF.as_secs_f64()).min(test.rate);
         calls.extend(moments(test, rate, Rng::stream(seed, "crashes")).map(|at| call(at, Operation::Crash)));
         calls.sort_by_key(|call| call.at);
     }

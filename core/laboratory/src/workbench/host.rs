@@ -64,7 +64,7 @@ pub(super) struct Host<'a> {
     pub nodes: &'a mut dyn Nodes,
     pub now: Time,
     /// A node's lane is its place. Events of no node have the lane after theirs.
-    pub agenda: EventQueue<Event, ()>,
+    pub events: EventQueue<Event, ()>,
     pub phase: Phase,
     pub members: Vec<Member>,
     /// The places of the faults that last.
@@ -104,7 +104,7 @@ impl<'a> Host<'a> {
             script,
             nodes,
             now: Time::ZERO,
-            agenda: EventQueue::new(),
+            events: EventQueue::new(),
             phase: Phase::Initialising,
             members: vec![Member::default(); count],
             faults: Vec::new(),
@@ -137,11 +137,11 @@ impl<'a> Host<'a> {
     fn play(&mut self) -> Result<(), Abort> {
         (0..self.members.len()).try_for_each(|node| self.start(node))?;
         while self.phase != Phase::Over {
-            let due = self.agenda.next_time().expect("every phase has set its end, or waits for a timeout");
+            let due = self.events.next_time().expect("every phase has set its end, or waits for a timeout");
             if let Some((at, node, output)) = self.nodes.listen(due)? {
                 self.now = self.now.max(at);
                 self.on_output(node, output)?;
-            } else if let Some((at, lane, event)) = self.agenda.pop() {
+            } else if let Some((at, lane, event)) = self.events.pop() {
                 self.now = self.now.max(at);
                 self.on_event(lane, event)?;
                 self.advance_phase()?;
@@ -153,11 +153,11 @@ impl<'a> Host<'a> {
     fn on_output(&mut self, node: usize, output: Output) -> Result<(), Abort> {
         match output {
             Output::Line(line) => return self.on_line(node, &line),
-            Output::Alarm(None) => self.agenda.cancel_timer(node, ()),
+            Output::Alarm(None) => self.events.cancel_timer(node, ()),
             Output::Alarm(Some(at)) => {
                 // An alarm that is due at once would keep time from passing.
                 let delay = Duration(at.0.saturating_sub(self.now.0).clamp(HOP.0, Duration::LONGEST.0));
-                self.agenda.set_timer(self.now, (node, ()), [delay; 2], Rng::at(0, [0; 2]), |(), _| Event::Alarm);
+                self.events.set_timer(self.now, (node, ()), [delay; 2], Rng::at(0, [0; 2]), |(), _| Event::Alarm);
             }
         }
         Ok(())
@@ -251,7 +251,7 @@ impl<'a> Host<'a> {
 
     /// For an event of no node.
     pub fn schedule(&mut self, at: Time, rank: u8, event: Event) {
-        self.agenda.push(at, rank, self.members.len(), event);
+        self.events.push(at, rank, self.members.len(), event);
     }
 
     /// The time of the history.

@@ -121,20 +121,20 @@ impl Host<'_> {
     fn send(&mut self, from: Address, [src, to]: [Address; 2], line: Arc<str>) {
         let (id, is_between_servers) = (self.run.journal.messages.len(), !src.is_client() && !to.is_client());
         let mut rng = self.dice(src, to);
-        let (mut fate, mut is_duplicated) = (Delivery::Pending, false);
+        let (mut delivery, mut is_duplicated) = (Delivery::Pending, false);
         if let (Address::Node(src), Address::Node(to)) = (src, to) {
             for fault in self.faults.iter().filter(|_| src != to) {
                 let mut is_hit = || rng.unit() < self.test.nemesis_probability;
                 match &self.script.faults[*fault].effect {
-                    Effect::Cut(links) if links.contains(&(src, to)) => fate = Delivery::Cut,
-                    Effect::Loss if fate == Delivery::Pending && is_hit() => fate = Delivery::Lost,
+                    Effect::Cut(links) if links.contains(&(src, to)) => delivery = Delivery::Cut,
+                    Effect::Loss if delivery == Delivery::Pending && is_hit() => delivery = Delivery::Lost,
                     Effect::Duplicate if is_hit() => is_duplicated = true,
                     _ => {}
                 }
             }
         }
-        self.run.journal.enter(Sent { at: self.now, from, to, is_between_servers, fate, line: Some(line.clone()) });
-        if fate != Delivery::Pending {
+        self.run.journal.enter(Sent { at: self.now, from, to, is_between_servers, delivery, line: Some(line.clone()) });
+        if delivery != Delivery::Pending {
             return;
         }
         let lane = if let Address::Node(node) = to { node } else { self.members.len() };
@@ -148,7 +148,7 @@ impl Host<'_> {
                 arrival = arrival + HOP;
             }
             self.in_flight += length;
-            self.agenda.push(arrival, USUAL, lane, event);
+            self.events.push(arrival, USUAL, lane, event);
         }
     }
 
@@ -169,11 +169,11 @@ impl Host<'_> {
     pub fn on_deliver(&mut self, id: usize, line: &str) -> Result<(), Abort> {
         self.in_flight -= line.len();
         let sent = &mut self.run.journal.messages[id];
-        sent.fate = Delivery::Arrived(self.now);
+        sent.delivery = Delivery::Arrived(self.now);
         let parsed =
             |line: &str| serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent");
         match sent.to {
-            Address::Node(node) if self.members[node].health == Health::Down => sent.fate = Delivery::Dropped,
+            Address::Node(node) if self.members[node].health == Health::Down => sent.delivery = Delivery::Dropped,
             Address::Node(node) => self.nodes.tell(self.now, node, Input::Line(line))?,
             Address::Client(client) if self.test.workload == Workload::UniqueIds => {
                 self.on_answer(client, parsed(&quote_long_integers(line))["body"].take(), line)?;

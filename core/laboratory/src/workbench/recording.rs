@@ -136,7 +136,7 @@ fn message(sent: &Sent, lanes: &mut Vec<String>) -> Message {
         }),
         Address::Node(lane) | Address::Client(lane) => lane,
     });
-    let arrived = if let Delivery::Arrived(at) = sent.fate { Some(at.0 as i64) } else { None };
+    let arrived = if let Delivery::Arrived(at) = sent.delivery { Some(at.0 as i64) } else { None };
     let body = sent.body();
     let fields = body.as_object().into_iter().flatten().filter(|(name, _)| !RESERVED.contains(&name.as_str()));
     let fields: String = fields.map(|(name, value)| format!(" {name}={}", short(&value.to_string()))).collect();

@@ -82,7 +82,7 @@ impl Run {
 
     /// Every message as a line of text, with its time and its fate.
     pub fn messages(&self) -> impl Iterator<Item = String> {
-        self.journal.messages.iter().map(|sent| format!("{} ({})", sent.describe(&self.test), sent.fate.describe()))
+        self.journal.messages.iter().map(|sent| format!("{} ({})", sent.describe(&self.test), sent.delivery.describe()))
     }
 
     /// The nodes that have sent nothing since they were handed a client's request that timed out, with that request.
@@ -91,7 +91,7 @@ impl Run {
         let silent = |node| {
             let last = messages.iter().rposition(|sent| sent.from == Address::Node(node))?;
             let asked = messages[last..].iter().find(|sent| sent.to == Address::Node(node) && sent.from.is_client())?;
-            (asked.at + self.test.patience() <= self.ended).then(|| (node, asked.describe(&self.test)))
+            (asked.at + self.test.client_timeout() <= self.ended).then(|| (node, asked.describe(&self.test)))
         };
         (0..self.test.nodes.len()).filter_map(silent).collect()
     }

@@ -129,7 +129,7 @@ impl Test {
     }
 
     /// How long a client waits for an answer.
-    pub(super) fn patience(&self) -> Duration {
+    pub(super) fn client_timeout(&self) -> Duration {
         match self.workload {
             Workload::LinKv => Duration(10 * self.latency.0).max(Duration::SECOND),
             _ => Duration::from_secs(5),

@@ -97,7 +97,10 @@ fn pauses_delay_messages_and_duplicates_repeat_them_but_neither_loses_any() {
     assert_eq!(run.judge().strict, None);
     assert!(!run.journal.duplicates.is_empty());
     assert!(
-        run.journal.messages.iter().any(|it| matches!(it.fate, Delivery::Arrived(at) if at > it.at + Duration::SECOND))
+        run.journal
+            .messages
+            .iter()
+            .any(|it| matches!(it.delivery, Delivery::Arrived(at) if at > it.at + Duration::SECOND))
     );
 }
 

@@ -85,7 +85,7 @@ impl Run {
             let found = report.findings.iter().filter(|finding| finding.rules <= rules);
             let all = found.map(|finding| self.explain(finding)).chain(missed.clone()).chain(isolated);
             let mut undecided = None;
-            for reason in all.map(|reason| self.doubted(reason)) {
+            for reason in all.map(|reason| self.unless_host_was_slow(reason)) {
                 if reason.holds == Holds::No {
                     return Some(reason);
                 }
@@ -98,7 +98,7 @@ impl Run {
         Verdict { hints: self.hints(strict.is_some()), lenient, strict, summary: report.summary, facts, results }
     }
 
-    fn doubted(&self, reason: Reason) -> Reason {
+    fn unless_host_was_slow(&self, reason: Reason) -> Reason {
         let Some(doubt) = self.doubt(&reason).filter(|_| reason.holds == Holds::No) else { return reason };
         let sentence = format!("{}. The machine may be the cause: {doubt}", reason.sentence);
         Reason { holds: Holds::Unknown, sentence, ..reason }

@@ -14,7 +14,7 @@ const WRAPS_MAX: usize = 60;
 const NAME_MAX: usize = 80;
 const CODE_MAX: usize = 4_100;
 /// What mail programs and word processors put into long words.
-const INVISIBLE: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
+pub const INVISIBLE: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
 /// What a mail's first header is called, and words that mark a header row.
 const SENDER: [&str; 3] = ["from:", "发件人:", "发件人："];
 const HEADINGS: [&str; 6] = ["name", "code", "codes", "姓名", "学号", "完成码"];

@@ -6,7 +6,7 @@ use switchyard_base::ids::NodeId;
 
 /// The most other nodes that are noted beside the chosen one, and how far they are looked for.
 const NOTED: usize = 3;
-const LOOKED_AT: usize = 64;
+const VISITED_MAX: usize = 64;
 
 /// The nodes that a table was made of, to see when it has to be made anew.
 #[derive(Clone, Debug, Default)]
@@ -38,7 +38,7 @@ pub(super) fn first(cx: &mut Context, nodes: &[NodeState], order: impl Iterator<
     cx.note(chosen, turn as i64);
     if cx.why.is_some() {
         let mut seen = vec![chosen];
-        for (turn, next) in order.take(LOOKED_AT) {
+        for (turn, next) in order.take(VISITED_MAX) {
             if nodes[next.index()].eligible && !seen.contains(&next) {
                 cx.note(next, turn as i64);
                 seen.push(next);

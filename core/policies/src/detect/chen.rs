@@ -16,7 +16,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     params: &[HEARTBEAT, Param::millis("margin", 0, 500, "How late a heartbeat may be."), WINDOW],
     build: |values| {
         let monitor =
-            Chen { patience: values.micros(0) + values.micros(1), delays: Window::new(values.count(2)), sent: None };
+            Chen { timeout: values.micros(0) + values.micros(1), delays: Window::new(values.count(2)), sent: None };
         Box::new(Detector { period: values.duration(0), method: Method::Heartbeats(Box::new(monitor)) })
     },
 };
@@ -24,7 +24,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 #[derive(Clone)]
 struct Chen {
     /// A period and the margin.
-    patience: f64,
+    timeout: f64,
     delays: Window,
     sent: Option<Time>,
 }
@@ -40,11 +40,11 @@ impl Monitor for Chen {
     }
 
     fn deadline(&self) -> f64 {
-        self.sent.map_or(f64::MAX, |sent| sent.0 as f64 + self.delays.mean() + self.patience)
+        self.sent.map_or(f64::MAX, |sent| sent.0 as f64 + self.delays.mean() + self.timeout)
     }
 
     fn suspicion(&self, now: Time) -> f64 {
-        (1.0 - (self.deadline() - now.0 as f64) / self.patience).max(0.0)
+        (1.0 - (self.deadline() - now.0 as f64) / self.timeout).max(0.0)
     }
 }
 
@@ -54,7 +54,7 @@ mod tests {
 
     #[test]
     fn a_late_heartbeat_moves_the_deadline_by_its_share() {
-        let mut chen = Chen { patience: 110.0, delays: Window::new(9), sent: None };
+        let mut chen = Chen { timeout: 110.0, delays: Window::new(9), sent: None };
         let taken =
             [(0, 0), (100, 100), (300, 360), (200, 370)].map(|(sent, now)| chen.on_heartbeat(Time(sent), Time(now)));
         assert_eq!((taken, chen.deadline()), ([true, true, true, false], 430.0));

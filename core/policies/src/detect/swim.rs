@@ -165,14 +165,14 @@ impl Swim {
     }
 
     /// Microseconds from a suspicion to its confirmation.
-    fn patience(&self) -> f64 {
+    fn timeout(&self) -> f64 {
         self.period.0 as f64 * f64::from(self.suspicion) * libm::log10(self.members.len() as f64).max(1.0)
     }
 }
 
 impl Membership for Swim {
     fn on_period(&mut self, cx: &mut Context) {
-        let (period, patience) = (self.period, self.patience());
+        let (period, timeout) = (self.period, self.timeout());
         let me = self.member(cx);
         if cx.now.since(std::mem::replace(&mut me.period_began, cx.now)) > period {
             me.forget_suspicions(cx.now);
@@ -182,7 +182,7 @@ impl Membership for Swim {
             me.adopt(cx, silent, Belief { status: Status::Suspect, ..me.of(silent) });
         }
         let is_due =
-            |known: &(Belief, Time)| known.0.status == Status::Suspect && cx.now.since(known.1).0 as f64 >= patience;
+            |known: &(Belief, Time)| known.0.status == Status::Suspect && cx.now.since(known.1).0 as f64 >= timeout;
         let due: Vec<_> = me.table.iter().filter(|(_, known)| is_due(known)).map(|(member, _)| *member).collect();
         for member in due {
             me.adopt(cx, member, Belief { status: Status::Confirm, ..me.of(member) });
@@ -226,7 +226,7 @@ impl Membership for Swim {
         let known = self.members.get(OBSERVER).and_then(|observer| observer.table.get(&member));
         known.map_or(0.0, |(belief, since)| match belief.status {
             Status::Alive => 0.0,
-            Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.patience()).min(0.99),
+            Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.timeout()).min(0.99),
             Status::Confirm => 1.0,
         })
     }
@@ -245,7 +245,7 @@ impl Membership for Swim {
         }
         let doubt = match belief.status {
             Status::Alive => 0.0,
-            Status::Suspect => now.since(since).0 as f64 / self.patience(),
+            Status::Suspect => now.since(since).0 as f64 / self.timeout(),
             Status::Confirm => 1.0,
         };
         Opinion { changes, doubt, counter: None }

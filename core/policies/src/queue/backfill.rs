@@ -184,7 +184,7 @@ impl QueueDiscipline for Backfill {
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        let place = self.waiting.place_of(task)?;
+        let place = self.waiting.index_of(task)?;
         self.next = None;
         let Waiting { item, slot } = self.take(place)?;
         if let Some(slot) = slot {

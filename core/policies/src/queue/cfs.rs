@@ -37,7 +37,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             weights: 0,
             latency: values.duration(0),
             granularity: values.duration(1),
-            least: 0,
+            min_virtual_runtime: 0,
         })
     },
 };
@@ -46,7 +46,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 const NICE_0: i128 = 1_024;
 
 /// No virtual runtime goes beyond this.
-const FARTHEST: i64 = i64::MAX / 8;
+const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 
 #[derive(Clone)]
 struct Cfs {
@@ -56,20 +56,20 @@ struct Cfs {
     latency: Duration,
     granularity: Duration,
     /// The highest virtual runtime at which a task was put to run: all that have been here since are at no less.
-    least: i64,
+    min_virtual_runtime: i64,
 }
 
 impl Cfs {
     /// How far its own work has moved a task's virtual runtime.
-    fn moved(item: &Item) -> i64 {
-        let moved = i128::from(item.done.0) * NICE_0 / i128::from(item.weight.max(1));
-        moved.min(FARTHEST.into()) as i64
+    fn virtual_work(item: &Item) -> i64 {
+        let virtual_work = i128::from(item.done.0) * NICE_0 / i128::from(item.weight.max(1));
+        virtual_work.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
     /// The mark of a task whose virtual runtime is this now: where it would be without the task's own work, which stays
     /// the same as long as the task only runs. Twice that and one more, since 0 means no task.
     fn mark(virtual_runtime: i64, item: &Item) -> i64 {
-        2 * (virtual_runtime.min(FARTHEST) - Self::moved(item)) + 1
+        2 * (virtual_runtime.min(VIRTUAL_TIME_MAX) - Self::virtual_work(item)) + 1
     }
 
     /// The share by weight, beside all that wait.
@@ -81,12 +81,12 @@ impl Cfs {
 }
 
 impl QueueDiscipline for Cfs {
-    fn enqueue(&mut self, now: Time, item: Item, entrance: EnqueueReason) {
+    fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
         let own = self.key(now, &item);
-        let virtual_runtime = match entrance {
-            _ if item.mark == 0 => self.least,
-            EnqueueReason::Arrived => self.least,
-            EnqueueReason::Unblocked => own.max(self.least),
+        let virtual_runtime = match reason {
+            _ if item.mark == 0 => self.min_virtual_runtime,
+            EnqueueReason::Arrived => self.min_virtual_runtime,
+            EnqueueReason::Unblocked => own.max(self.min_virtual_runtime),
             EnqueueReason::Preempted | EnqueueReason::Expired => own,
         };
         let mark = Self::mark(virtual_runtime, &item);
@@ -101,7 +101,7 @@ impl QueueDiscipline for Cfs {
     fn dequeue(&mut self, now: Time) -> Option<Item> {
         let item = self.waiting.pop()?;
         self.weights -= u64::from(item.weight.max(1));
-        self.least = self.least.max(self.key(now, &item));
+        self.min_virtual_runtime = self.min_virtual_runtime.max(self.key(now, &item));
         Some(Item { unspent: self.share(&item), ..item })
     }
 
@@ -121,7 +121,7 @@ impl QueueDiscipline for Cfs {
 
     /// The virtual runtime, microseconds.
     fn key(&self, _now: Time, item: &Item) -> i64 {
-        (item.mark >> 1) + Self::moved(item)
+        (item.mark >> 1) + Self::virtual_work(item)
     }
 
     /// What `dequeue` gave; beyond that, what it would give now.
@@ -130,7 +130,7 @@ impl QueueDiscipline for Cfs {
     }
 
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
-        self.least = self.least.max(self.key(now, item));
+        self.min_virtual_runtime = self.min_virtual_runtime.max(self.key(now, item));
         Some(self.share(item))
     }
 

@@ -59,9 +59,9 @@ impl Feedback {
 }
 
 impl QueueDiscipline for Feedback {
-    fn enqueue(&mut self, _now: Time, item: Item, entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         let level = self.level_of(&item);
-        match entrance {
+        match reason {
             EnqueueReason::Arrived => self.waiting.push_back(0, 0, item),
             EnqueueReason::Expired => self.waiting.push_back((level + 1).min(self.waiting.lowest()), 0, item),
             EnqueueReason::Unblocked => self.waiting.push_back(level, 0, item),

@@ -132,8 +132,8 @@ pub(super) mod tests {
             match rng.below(if id < 2_000 { 5 } else { 12 }) {
                 0..=2 => {
                     let item = make(&mut rng, now, id);
-                    let entrance = if rng.below(4) == 0 { EnqueueReason::Expired } else { EnqueueReason::Arrived };
-                    queue.enqueue(now, item, entrance);
+                    let reason = if rng.below(4) == 0 { EnqueueReason::Expired } else { EnqueueReason::Arrived };
+                    queue.enqueue(now, item, reason);
                 }
                 3 if !queue.is_empty() => {
                     let mut items = Vec::new();

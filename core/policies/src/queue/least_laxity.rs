@@ -89,8 +89,8 @@ impl Order for Laxity {
 }
 
 impl QueueDiscipline for LeastLaxity {
-    fn enqueue(&mut self, now: Time, item: Item, entrance: EnqueueReason) {
-        let mark = if entrance == EnqueueReason::Expired { ran_until(now) } else { 0 };
+    fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
+        let mark = if reason == EnqueueReason::Expired { ran_until(now) } else { 0 };
         self.waiting.push(Item { mark, ..item });
     }
 

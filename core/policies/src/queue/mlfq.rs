@@ -105,16 +105,16 @@ impl Mlfq {
     }
 
     /// A level that there is: a mark may be of another leader's making.
-    fn place_of(&self, item: &Item) -> Place {
+    fn index_of(&self, item: &Item) -> Place {
         let place = Place::of(item);
         Place { level: place.level.min(self.waiting.lowest()), ..place }
     }
 }
 
 impl QueueDiscipline for Mlfq {
-    fn enqueue(&mut self, _now: Time, item: Item, entrance: EnqueueReason) {
-        let place = self.place_of(&item);
-        match entrance {
+    fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
+        let place = self.index_of(&item);
+        match reason {
             EnqueueReason::Arrived => self.waiting.push_back(0, 0, Item { unspent: Duration::ZERO, ..item }),
             EnqueueReason::Preempted => self.waiting.put_back(Item { mark: place.mark(), ..item }),
             EnqueueReason::Expired => {
@@ -147,7 +147,7 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
-        self.place_of(item).key()
+        self.index_of(item).key()
     }
 
     fn preemptive(&self) -> bool {
@@ -155,7 +155,7 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn slice(&self, item: &Item) -> Option<Duration> {
-        Some(if item.unspent.is_zero() { self.quantum[self.place_of(item).level] } else { item.unspent })
+        Some(if item.unspent.is_zero() { self.quantum[self.index_of(item).level] } else { item.unspent })
     }
 
     fn requeues_alone(&self) -> bool {
@@ -167,7 +167,7 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn block(&self, item: &mut Item) {
-        let mut place = self.place_of(item);
+        let mut place = self.index_of(item);
         let over = item.unspent.is_zero();
         if self.stay {
             place.spent = 0;
@@ -189,7 +189,7 @@ impl QueueDiscipline for Mlfq {
     }
 
     fn boosted(&self, item: &mut Item) {
-        let shift = self.shifts.get(self.place_of(item).level).copied().unwrap_or(0);
+        let shift = self.shifts.get(self.index_of(item).level).copied().unwrap_or(0);
         *item = raised(item, shift);
     }
 

@@ -87,11 +87,11 @@ enum Waiting {
 
 impl Priority {
     /// What the order compares before the ids.
-    fn turn(&mut self, item: &Item, entrance: EnqueueReason) -> i64 {
+    fn turn(&mut self, item: &Item, reason: EnqueueReason) -> i64 {
         if self.quantum.is_zero() {
             return item.arrival.0 as i64;
         }
-        match entrance {
+        match reason {
             EnqueueReason::Preempted => {
                 self.head -= 1;
                 self.head
@@ -105,8 +105,8 @@ impl Priority {
 }
 
 impl QueueDiscipline for Priority {
-    fn enqueue(&mut self, _now: Time, item: Item, entrance: EnqueueReason) {
-        let turn = self.turn(&item, entrance);
+    fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
+        let turn = self.turn(&item, reason);
         let item = Item { mark: 0, ..item };
         match &mut self.waiting {
             Waiting::Fixed(waiting) => waiting.push(item.priority.into(), turn, item),

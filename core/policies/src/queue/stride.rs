@@ -37,7 +37,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 };
 
 /// No pass goes beyond this.
-const FARTHEST: i64 = i64::MAX / 8;
+const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 
 #[derive(Clone)]
 struct Stride {
@@ -53,20 +53,20 @@ impl Stride {
     fn moved(&self, item: &Item) -> i64 {
         let stride = (self.big / i64::from(item.weight.max(1))).max(1);
         let moved = i128::from(item.done.0) * i128::from(stride) / i128::from(self.quantum.0);
-        moved.min(FARTHEST.into()) as i64
+        moved.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
     /// The mark of a task whose pass is this now: where the pass would be without its own work, which stays the same as
     /// long as the task only runs. Twice that and one more, since 0 means no task.
     fn mark(&self, pass: i64, item: &Item) -> i64 {
-        2 * (pass.min(FARTHEST) - self.moved(item)) + 1
+        2 * (pass.min(VIRTUAL_TIME_MAX) - self.moved(item)) + 1
     }
 }
 
 impl QueueDiscipline for Stride {
-    fn enqueue(&mut self, now: Time, item: Item, entrance: EnqueueReason) {
+    fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
         let own = self.key(now, &item);
-        let pass = match entrance {
+        let pass = match reason {
             _ if item.mark == 0 => self.pass,
             EnqueueReason::Arrived => self.pass,
             EnqueueReason::Unblocked => own.max(self.pass),

@@ -134,11 +134,11 @@ impl Tenants {
 }
 
 impl QueueDiscipline for Tenants {
-    fn enqueue(&mut self, _now: Time, item: Item, entrance: EnqueueReason) {
+    fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         self.waiting += 1;
-        let made_way = self.reclaims && entrance == EnqueueReason::Preempted;
+        let made_way = self.reclaims && reason == EnqueueReason::Preempted;
         let tenant = self.tenant(&item);
-        if entrance == EnqueueReason::Arrived || tenant.weight == 0 {
+        if reason == EnqueueReason::Arrived || tenant.weight == 0 {
             tenant.weight = item.weight;
         }
         if made_way { tenant.queue.push_front(item) } else { tenant.queue.push_back(item) }

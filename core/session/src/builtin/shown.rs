@@ -116,7 +116,7 @@ fn broken<F: Slot>(scenario: &Scenario, others: &[&str]) -> usize {
 
 /// Whether the built-in scenario `name` has the policy `key`, and would not be what it says under any of `others`.
 pub fn shows<F: Slot>(name: &str, key: &str, others: &[&str]) -> bool {
-    having::<F>(name, key).is_some_and(|(own, _)| broken::<F>(&own, others) == others.len())
+    matching::<F>(name, key).is_some_and(|(own, _)| broken::<F>(&own, others) == others.len())
 }
 
 /// How many families have another policy in force than the first of their table, which is the plainest.
@@ -142,7 +142,7 @@ fn unusual(scenario: &Scenario) -> usize {
 pub fn shown<F: Slot>(place: usize, names: impl IntoIterator<Item = &'static str>) -> Option<&'static str> {
     let key = F::TABLE.get(place)?.key;
     let others: Vec<_> = beside::<F>(place).map(|entry| entry.key).collect();
-    let found = names.into_iter().filter_map(|name| Some((name, having::<F>(name, key)?)));
+    let found = names.into_iter().filter_map(|name| Some((name, matching::<F>(name, key)?)));
     let mut found: Vec<_> = found.map(|(name, (own, length))| (unusual(&own), own, length, name)).collect();
     found.order_by_key(|candidate| candidate.0);
     // The plainest are run first, and the others only if none of those shows it.
@@ -155,7 +155,7 @@ pub fn shown<F: Slot>(place: usize, names: impl IntoIterator<Item = &'static str
 
 /// The built-in scenario `name` and the length of its text, if it has the policy `key`. The claims of a scenario with
 /// autoscalers, data or jobs are about those, not about its policies.
-fn having<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
+fn matching<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) = SCENARIOS.iter().find(|(known, text)| *known == name && may_have(text))?;
     Some((scenario(name).filter(|own| F::key_in(own) == key && !own.is_elastic() && own.batch.is_none())?, text.len()))

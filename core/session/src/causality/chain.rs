@@ -171,7 +171,7 @@ impl<'a> Past<'a> {
             return Some(absence.unwrap_or((EdgeKind::Cause, cause, self.beside(event, cause))));
         }
         let absence = of_campaign(trace, event).or_else(|| of_node(trace, event));
-        absence.or_else(|| self.going_on(event)).or_else(|| {
+        absence.or_else(|| self.activity(event)).or_else(|| {
             let earlier = self.same_before(event, self.subject(event)?)?;
             Some((EdgeKind::Before, earlier, self.room(event)))
         })
@@ -204,7 +204,7 @@ impl<'a> Past<'a> {
     }
 
     /// What is done again and again, by a timer that nothing but the state of the node keeps going.
-    fn going_on(&self, event: &Event) -> Option<Reason> {
+    fn activity(&self, event: &Event) -> Option<Reason> {
         let here = |wanted: fn(&EventKind) -> bool| {
             let mut earlier = before(self.trace, event.seq);
             let found = earlier.find(|earlier| earlier.site == event.site && wanted(&earlier.kind))?;

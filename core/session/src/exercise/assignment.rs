@@ -54,12 +54,11 @@ impl Assignment {
     }
 
     /// A built-in exercise in any of its versions, with the words of the present one, and for no student.
-    pub fn released(exercise: Exercise) -> Option<Self> {
-        let version = super::released::version(exercise.key, exercise.version);
-        let of_student = version.as_ref().filter(|(_, seeds)| seeds.contains(&exercise.scenario.seed));
-        let exercise = of_student.map_or(exercise, |(own, _)| own.clone());
-        let student_seeds = version.map(|(_, seeds)| seeds).unwrap_or_default();
-        let file = ExerciseFile { student_seeds, ..Self::builtin(exercise.key)?.file };
+    pub fn released(mut exercise: Exercise) -> Option<Self> {
+        let mut file = Self::builtin(exercise.key)?.file;
+        if let Some((own, student_seeds)) = super::released::version(exercise.key, exercise.version) {
+            (exercise.scenario.seed, file.student_seeds) = (own.scenario.seed, student_seeds);
+        }
         Some(Self::of(exercise, file))
     }
 
@@ -216,11 +215,7 @@ impl Assignment {
 
     /// Its rules for a run of `scenario`, if that is its own with any student's seed.
     pub fn exercise_in(&self, scenario: &Scenario) -> Option<Exercise> {
-        let mut exercise = self.exercise.clone();
-        if self.file.student_seeds.contains(&scenario.seed) {
-            exercise.scenario.seed = scenario.seed;
-        }
-        exercise.scenario.runs_like(scenario).then_some(exercise)
+        super::for_run(self.exercise.clone(), &self.file.student_seeds, scenario)
     }
 
     fn has_codes(&self) -> bool {

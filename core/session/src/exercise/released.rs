@@ -37,9 +37,14 @@ released! {
     1 "shares",
 }
 
-/// Every version that was released.
-pub(super) fn all() -> impl Iterator<Item = Exercise> {
-    RELEASED.iter().map(|released| open(released).0)
+/// Every version that was released, with its students' seeds.
+pub(super) fn all() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
+    RELEASED.iter().map(open)
+}
+
+/// The present version of every exercise, likewise.
+pub(super) fn present() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
+    EXERCISES.iter().map(|(key, text)| read(key, text, builtin::SCENARIOS))
 }
 
 /// This version of an exercise, with its students' seeds; the present one when it was not released yet.
@@ -48,8 +53,12 @@ pub(super) fn version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
         return Some(open(released));
     }
     let (key, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
-    let file = ExerciseFile::parse(text).ok().filter(|file| file.version.unwrap_or(1) == version)?;
-    Some((file.rules(key, builtin::SCENARIOS).ok()?, file.student_seeds))
+    Some(read(key, text, builtin::SCENARIOS)).filter(|(present, _)| present.version == version)
+}
+
+fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> (Exercise, Vec<u64>) {
+    let rules = |file: ExerciseFile| Ok((file.rules(key, scenarios)?, file.student_seeds));
+    ExerciseFile::parse(text).and_then(rules).expect("a test reads every exercise")
 }
 
 fn open((key, _, text, scenario): &Released) -> (Exercise, Vec<u64>) {
@@ -88,6 +97,6 @@ mod tests {
                 present.version + 1
             );
         }
-        assert!(all().all(|released| exercise(released.key).is_some()), "a released exercise stays");
+        assert!(all().all(|(released, _)| exercise(released.key).is_some()), "a released exercise stays");
     }
 }

@@ -15,7 +15,7 @@ use switchyard_world::world::World;
 /// The most checkpoints of a branch ...
 const CHECKPOINTS: usize = 56;
 /// ... and the fewest that are its most, however large the world is.
-const CHECKPOINTS_LEAST: usize = 12;
+const CHECKPOINTS_MAX_FLOOR: usize = 12;
 /// About how many bytes all of them may take.
 const CHECKPOINT_BYTES: usize = 96_000_000;
 
@@ -326,7 +326,7 @@ impl Branch {
         }
         let checkpoint = Checkpoint { moment: moment.clone(), inputs: moment.world.scheduled() };
         self.checkpoints.push(Rc::new(checkpoint));
-        let most = (CHECKPOINT_BYTES / moment.world.weight().max(1)).clamp(CHECKPOINTS_LEAST, CHECKPOINTS);
+        let most = (CHECKPOINT_BYTES / moment.world.weight().max(1)).clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS);
         if self.checkpoints.len() > most {
             self.spacing *= 2;
             let mut place = 0;

@@ -16,7 +16,7 @@ use switchyard_scenario::{Input, RunConfig, Step};
 pub const UNDO_MAX: usize = 100;
 
 /// The most branches that are kept for an undo that may come.
-const SHELF: usize = 6;
+const UNDO_BRANCHES_MAX: usize = 6;
 
 /// The most steps that are taken to know the future of a branch again that came back.
 const STEPS: u64 = 200_000;
@@ -48,11 +48,11 @@ pub(super) struct History {
 
 impl History {
     /// Keeps branches for a while.
-    pub fn shelve(&mut self, run: u32, branches: Vec<Branch>) {
+    pub fn keep_for_undo(&mut self, run: u32, branches: Vec<Branch>) {
         self.shelf.extend(branches.into_iter().map(|branch| (run, branch)));
         let events =
             |shelf: &VecDeque<(u32, Branch)>| shelf.iter().map(|(_, branch)| branch.trace().len()).sum::<usize>();
-        while self.shelf.len() > SHELF || events(&self.shelf) > EVENTS_MAX {
+        while self.shelf.len() > UNDO_BRANCHES_MAX || events(&self.shelf) > EVENTS_MAX {
             self.shelf.pop_front();
         }
     }
@@ -164,7 +164,7 @@ impl Session {
             self.branches.push(branch);
         }
         for (run, branch) in known {
-            self.history.shelve(run, vec![branch]);
+            self.history.keep_for_undo(run, vec![branch]);
         }
         self.current = self.index_of(outline.current).unwrap_or(0);
         self.moment = self.branches[self.current].moment_at(outline.place);

@@ -160,7 +160,7 @@ impl Session {
         self.compare(None);
         let first = Branch::new(BranchId(0), self.next.edition(), moment.clone(), self.events);
         let old = std::mem::replace(&mut self.branches, vec![first]);
-        self.history.shelve(self.run, old);
+        self.history.keep_for_undo(self.run, old);
         self.run = self.next.run;
         self.next.run += 1;
         self.next.branch = self.next.branch.max(1);
@@ -220,7 +220,7 @@ impl Session {
                 branch.parent = gone.parent;
             }
         }
-        self.history.shelve(self.run, vec![gone]);
+        self.history.keep_for_undo(self.run, vec![gone]);
         self.current = self.index_of(present).unwrap_or(0);
     }
 }

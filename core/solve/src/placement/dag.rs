@@ -4,7 +4,7 @@ use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::{JsonInput, short};
 use super::amount::Unit;
-use super::{PLACES_MAX, THINGS_MAX, list, row};
+use super::{ITEMS_MAX, PLACES_MAX, list, row};
 use serde_json::{Map, json};
 use std::collections::BTreeMap;
 use switchyard_algorithms::optimize::heft::{Dag, Slot};
@@ -20,7 +20,7 @@ const CONDITIONS: [&str; 3] = ["service_started", "service_healthy", "service_co
 /// `computation` (by task and processor), `edges` (from, to, data; tasks count from 1) → `rank_u`, `order`,
 /// `schedule` (task: start, finish, processor), `makespan`.
 pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
-    let computation = list(case, "computation", THINGS_MAX)?;
+    let computation = list(case, "computation", ITEMS_MAX)?;
     let times = computation.iter().map(row).collect::<Result<Vec<_>, _>>()?;
     let processors = times.first().map_or(0, Vec::len);
     for (row, given) in times.iter().zip(&computation) {
@@ -71,7 +71,7 @@ fn edge_parts<'a>(edge: &JsonInput<'a>, tasks: usize) -> Result<(usize, usize, J
 /// `services`, `depends_on` (service → list), `conditions` (service → service → condition) → `start_waves`,
 /// `lexicographic_topological_order`. A cycle is an error that names it.
 pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem> {
-    let services = list(case, "services", THINGS_MAX)?;
+    let services = list(case, "services", ITEMS_MAX)?;
     let mut names = BTreeMap::new();
     for service in &services {
         if names.insert(service.as_text()?, 0).is_some() {

@@ -4,7 +4,7 @@ use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
 use super::amount::Unit;
-use super::{THINGS_MAX, list, numbers, places, row, whole};
+use super::{ITEMS_MAX, list, numbers, places, row, whole};
 use serde_json::Value;
 use switchyard_algorithms::optimize::fit::{Fit, Order, bins, pack};
 use switchyard_algorithms::optimize::min_cost::{self, Node};
@@ -16,7 +16,7 @@ const RESOURCES_MAX: usize = 8;
 /// `capacity`, `items` → `optimum` (the fewest bins found), `proved`, `heuristics`.
 pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
-    let given = numbers(case, "items", THINGS_MAX)?;
+    let given = numbers(case, "items", ITEMS_MAX)?;
     let unit = Unit::of(given.iter().chain([&capacity]));
     let (capacity, items) = (unit.read(&capacity)?, unit.read_all(&given)?);
     let found = bin_packing::search(capacity, &items, Budget::SECONDS).map_err(|item| too_large(&given[item]))?;
@@ -49,7 +49,7 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
     if capacity.is_empty() {
         return Err(case.problem_at("capacity", "expected at least one number"));
     }
-    let given = list(case, "items", THINGS_MAX)?;
+    let given = list(case, "items", ITEMS_MAX)?;
     let demands = given.iter().map(row).collect::<Result<Vec<_>, _>>()?;
     for (item, given) in demands.iter().zip(&given) {
         if item.len() != capacity.len() {

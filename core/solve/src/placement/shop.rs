@@ -4,7 +4,7 @@ use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
 use super::amount::Unit;
-use super::{PLACES_MAX, THINGS_MAX, list};
+use super::{ITEMS_MAX, PLACES_MAX, list};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::job_shop::{Operation, solve};
 
@@ -14,7 +14,7 @@ const OPERATIONS_MAX: usize = 2_000;
 /// `machines` (how many), `jobs` (lists of `[machine, time]`) → `optimum` (the best makespan found), `proved`.
 pub(in super::super) fn job_shop(case: &JsonInput) -> Result<Answer, Problem> {
     let machines = case.whole("machines", 1, PLACES_MAX as i64)? as usize;
-    let jobs = list(case, "jobs", THINGS_MAX)?;
+    let jobs = list(case, "jobs", ITEMS_MAX)?;
     let jobs = jobs.iter().map(JsonInput::items).collect::<Result<Vec<_>, _>>()?;
     let operations: usize = jobs.iter().map(Vec::len).sum();
     if operations > OPERATIONS_MAX {

@@ -144,11 +144,11 @@ pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result
         times.push((time, time - mean));
         above = upto;
     }
-    Ok(class_figures(load, &times))
+    Ok(class_metrics(load, &times))
 }
 
 /// The load, and W and Wq of each class: of the highest and the lowest by name, of all as lists.
-pub(super) fn class_figures(load: f64, times: &[(f64, f64)]) -> Answer {
+pub(super) fn class_metrics(load: f64, times: &[(f64, f64)]) -> Answer {
     let (high, low) = (times[0], times[times.len() - 1]);
     let list = |of: fn(&(f64, f64)) -> f64| Answer::List(times.iter().map(|times| Answer::Number(of(times))).collect());
     Answer::Record(vec![

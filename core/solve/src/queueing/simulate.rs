@@ -2,7 +2,7 @@
 //!
 //! Time is scaled so that a job takes a second on average, which keeps a microsecond a millionth of a job.
 
-use super::formula::class_figures;
+use super::formula::class_metrics;
 use super::service::Service;
 use super::{Order, Station};
 use crate::answer::{Answer, numbers};
@@ -38,12 +38,12 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
             }
             let service = Service::Exponential { mean: 1.0 / service_rate };
             let meter = plan.run(case, &[(*arrival_rate, &service)], *servers as u16, "fcfs")?;
-            Ok(markov_figures(&meter, *single))
+            Ok(markov_metrics(&meter, *single))
         }
         Station::General { arrival_rate, service, order } => {
             let of = |policy| plan.run(case, &[(*arrival_rate, service)], 1, policy);
             Ok(match order {
-                Order::FirstCome => first_come_figures(&of("fcfs")?),
+                Order::FirstCome => fcfs_metrics(&of("fcfs")?),
                 Order::Shared => {
                     let meter = of("processor_sharing")?;
                     numbers([("rho", meter.load()), ("W", meter.time()), ("mean_slowdown", meter.slowdown())])
@@ -64,7 +64,7 @@ pub(super) fn measure(case: &JsonInput, station: &Station, run: &JsonInput) -> R
             let policy = if *preemptive { "priority_preemptive" } else { "priority" };
             let meter = plan.run(case, &sources, 1, policy)?;
             let times = (0..classes.len() as u16).map(|class| meter.of_class(ClassId(class)));
-            Ok(class_figures(meter.load(), &times.collect::<Vec<_>>()))
+            Ok(class_metrics(meter.load(), &times.collect::<Vec<_>>()))
         }
         Station::Bounded { .. } | Station::Unlimited { .. } => {
             Err(case.problem_at("simulate", "this model is solved by formula alone: leave simulate out"))
@@ -263,7 +263,7 @@ impl Meter {
 }
 
 /// Numbers in the system by Little's law over the same jobs.
-fn markov_figures(meter: &Meter, single: bool) -> Answer {
+fn markov_metrics(meter: &Meter, single: bool) -> Answer {
     let (rate, time, wait) = (meter.rate(), meter.time(), meter.wait());
     let mut fields = vec![
         ("rho", meter.load()),
@@ -280,7 +280,7 @@ fn markov_figures(meter: &Meter, single: bool) -> Answer {
     numbers(fields)
 }
 
-fn first_come_figures(meter: &Meter) -> Answer {
+fn fcfs_metrics(meter: &Meter) -> Answer {
     let (rate, time, wait) = (meter.rate(), meter.time(), meter.wait());
     let work = meter.mean(|job| job.work.as_secs_f64());
     let square = meter.mean(|job| job.work.as_secs_f64() * job.work.as_secs_f64());

@@ -20,7 +20,7 @@ pub fn overview(overview: &Overview) -> String {
         + &table(&["pending", "pods"], pending.collect())
 }
 
-pub fn all_whys(all: &[Explanation]) -> String {
+pub fn all_explanations(all: &[Explanation]) -> String {
     if all.is_empty() {
         "No pod is pending.\n".to_owned()
     } else {

@@ -39,16 +39,12 @@ impl<'a> Codes<'a> {
     }
 
     fn verify(&self, code: &str) -> Result<()> {
-        let (name, key) = (exercise::name_in(code).unwrap_or_default(), self.assignment.exercise().key);
-        if self.assignment.is_own() {
-            check_name(name, self.assignment.name())?;
-            self.assignment.verify(code)?;
-        } else {
+        if !self.assignment.is_own() {
             // A code of an earlier version of the exercise holds too.
-            check_name(name.rsplit_once('-').filter(|it| it.0 == key).map_or(name, |it| it.0), key)?;
-            exercise::verify(code)?;
+            return check_name(exercise::verify(code)?.exercise.key, self.assignment.exercise().key);
         }
-        Ok(())
+        check_name(exercise::name_in(code).unwrap_or_default(), self.assignment.name())?;
+        Ok(self.assignment.verify(code).map(drop)?)
     }
 }
 
@@ -63,11 +59,11 @@ impl Grader for Codes<'_> {
 
     fn grade(&self, attempt: &Attempt) -> Result<Work> {
         let text = text(attempt.file)?;
-        let Some(link) = link_in(&text).filter(|_| codes(&text).is_empty()) else {
+        let Some((address, link)) = codes(&text).is_empty().then(|| link_in(&text)).flatten() else {
             return best_code(&text, attempt, |code| self.verify(code));
         };
-        let mark = self.grade_run(&link::decode(link)?).unwrap_or_else(|wrong| Mark::failed(wrong.to_string()));
-        Ok(Work { content: link.to_owned(), ..Work::of(vec![mark]) })
+        let mark = self.grade_run(&link?).unwrap_or_else(|wrong| Mark::failed(wrong.to_string()));
+        Ok(Work { content: address.to_owned(), ..Work::of(vec![mark]) })
     }
 }
 

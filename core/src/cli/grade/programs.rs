@@ -8,6 +8,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use switchyard::lab::workbench::Challenge;
 use switchyard_office::File;
+use tempfile::TempDir;
 
 /// What programs begin with: a script, and the binaries of Linux, macOS and WebAssembly.
 const MAGIC: [&[u8]; 4] = [b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\0asm"];
@@ -22,7 +23,7 @@ impl Grader for Programs {
         vec![format!("The program passes challenge {}", self.challenge.name)]
     }
 
-    fn is_meant(&self, file: &File) -> bool {
+    fn is_submission(&self, file: &File) -> bool {
         let begins = |bytes: &Vec<u8>| MAGIC.iter().any(|magic| bytes.starts_with(magic));
         file.has_ending(&["py", "js", "mjs", "cjs"]) || file.bytes.as_ref().is_ok_and(begins)
     }
@@ -34,20 +35,24 @@ impl Grader for Programs {
 
     fn grade(&self, &Attempt { file, beside, .. }: &Attempt) -> Result<Work> {
         file.bytes.as_ref().map_err(|error| anyhow!("{error}"))?;
-        let unpacked = tempfile::tempdir()?;
         let path = Path::new(&file.path);
-        let program = if path.is_file() { path.to_owned() } else { unpacked.path().join(file.name()) };
-        let folder = path.parent().filter(|_| !path.is_file());
-        for other in beside {
-            let within = folder.and_then(|folder| Path::new(&other.path).strip_prefix(folder).ok());
-            if let (Some(within), Ok(bytes)) = (within, &other.bytes) {
-                let copy = unpacked.path().join(within);
-                fs::create_dir_all(copy.parent().unwrap_or(unpacked.path()))?;
-                fs::write(&copy, bytes)?;
-                fs::set_permissions(&copy, Permissions::from_mode(0o700))?;
-            }
-        }
+        let unpacked = (!path.is_file()).then(|| unpack(path.parent().unwrap_or(path), beside)).transpose()?;
+        let program = unpacked.as_ref().map_or_else(|| path.to_owned(), |folder| folder.path().join(file.name()));
         let test::Grade { is_passed, sentence } = test::grade(&program, self.challenge, self.seed.into())?;
         Ok(Work::of(vec![Mark { passed: is_passed, found: sentence, run: None }]))
     }
+}
+
+/// Writes the files that an archive has below `folder` to the disk, so that a program finds its modules.
+fn unpack(folder: &Path, files: &[File]) -> Result<TempDir> {
+    let unpacked = tempfile::tempdir()?;
+    for file in files {
+        if let (Ok(within), Ok(bytes)) = (Path::new(&file.path).strip_prefix(folder), &file.bytes) {
+            let copy = unpacked.path().join(within);
+            fs::create_dir_all(copy.parent().unwrap_or(unpacked.path()))?;
+            fs::write(&copy, bytes)?;
+            fs::set_permissions(&copy, Permissions::from_mode(0o700))?;
+        }
+    }
+    Ok(unpacked)
 }

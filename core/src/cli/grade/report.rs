@@ -4,8 +4,7 @@ use super::Grader;
 use crate::cli::output;
 use anyhow::Result;
 use serde_json::json;
-use std::collections::BTreeMap;
-use switchyard::class::Student;
+use switchyard::class::{Student, identical_groups};
 use switchyard::export::text_cell;
 
 /// The result of one test for one submission.
@@ -92,14 +91,8 @@ impl Report {
 
     /// For each submission that others are equal to, the number of their group, from 1.
     fn groups(&self) -> Vec<Option<usize>> {
-        let contents = || self.graded.iter().map(|it| it.work.as_ref().map_or("", |work| &work.content));
-        let (mut counts, mut groups) = (BTreeMap::<_, usize>::new(), BTreeMap::new());
-        contents().for_each(|content| *counts.entry(content).or_default() += 1);
-        let group = |content: &str| {
-            let next = groups.len() + 1;
-            (!content.is_empty() && counts[content] > 1).then(|| *groups.entry(content.to_owned()).or_insert(next))
-        };
-        contents().map(group).collect()
+        let contents = self.graded.iter().map(|it| it.work.as_ref().map_or("", |work| &work.content));
+        identical_groups(&contents.collect::<Vec<_>>())
     }
 
     /// A row for each submission, then the failed tests, then a summary.

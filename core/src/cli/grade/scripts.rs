@@ -3,8 +3,9 @@
 use super::submissions::{link_in, text};
 use super::{Attempt, Grader, Mark, Work};
 use anyhow::{Context as _, Result, bail, ensure};
+use switchyard::class::INVISIBLE;
 use switchyard::exercise::{self, Coding, Judge, Judged, Test};
-use switchyard::link::{self, Link};
+use switchyard::link::Link;
 use switchyard::script::{self, Script};
 use switchyard_office::File;
 
@@ -54,7 +55,7 @@ impl Grader for Scripts<'_> {
         self.tests.iter().map(|test| test.said("en").to_owned()).collect()
     }
 
-    fn is_meant(&self, file: &File) -> bool {
+    fn is_submission(&self, file: &File) -> bool {
         file.has_ending(&["rhai"]) || !file.has_ending(&["md"]) && text(file).is_ok_and(|text| self.is_answer(&text))
     }
 
@@ -64,7 +65,7 @@ impl Grader for Scripts<'_> {
 
     fn grade(&self, attempt: &Attempt) -> Result<Work> {
         let text = text(attempt.file)?;
-        let link = link_in(&text).filter(|_| !has_function(&text)).map(link::decode).transpose()?;
+        let link = if has_function(&text) { None } else { link_in(&text).map(|(_, link)| link).transpose()? };
         // A script that does not compile has no run to link to.
         let script = match self.script(&text, link) {
             Ok(script) => script,
@@ -88,7 +89,7 @@ fn has_function(text: &str) -> bool {
 /// A text without what word processors, pages and Chinese keyboards put in place of ASCII.
 fn as_typed(text: &str) -> String {
     let plain = |letter: char| match letter {
-        '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}' => None,
+        _ if INVISIBLE.contains(&letter) => None,
         '“' | '”' | '„' => Some('"'),
         '‘' | '’' => Some('\''),
         '‐' | '‑' | '–' | '—' | '−' => Some('-'),

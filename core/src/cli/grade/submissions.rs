@@ -6,8 +6,9 @@ use anyhow::Result;
 use std::collections::BTreeMap;
 use std::path::Path;
 use switchyard::class::{self, Roll, Student};
-use switchyard::{exercise, hint, link};
-use switchyard_office::{File, by_student};
+use switchyard::link::{self, Link};
+use switchyard::{exercise, hint};
+use switchyard_office::{File, Handin, by_student};
 
 /// What may be the export of a quiz or a form.
 const TABLES: [&str; 3] = ["csv", "tsv", "xlsx"];
@@ -55,16 +56,10 @@ fn handed_in(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, 
         return rows.into_iter().map(of_row).collect();
     }
     let all: Vec<_> = files.iter().collect();
-    let mut handins = by_student(&all);
-    let meant = handins.iter().filter(|it| it.files.iter().any(|file| grader.is_meant(file))).count();
-    // One script with notes beside it is a student's own folder.
-    let is_flat = handins.iter().all(|it| it.id.is_empty() && it.files.iter().all(|file| file.path == it.path));
-    if is_one || !is_plain && is_flat && (meant == 1 || handins.len() == 1) {
-        let name = Path::new(argument).file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        handins.truncate(1);
-        (handins[0].path, handins[0].name, handins[0].files) = (argument.to_owned(), name, all);
-    }
-    let of_handin = |switchyard_office::Handin { path, name, id, files }| {
+    let handins = by_student(&all);
+    let is_whole = is_one || !is_plain && is_own_folder(&handins, grader);
+    let handins = if is_whole { vec![Handin::whole(argument, all)] } else { handins };
+    let of_handin = |Handin { path, name, id, files }| {
         (
             if is_plain { argument.to_owned() } else { path },
             Student { name, id, ..Student::default() },
@@ -72,6 +67,12 @@ fn handed_in(argument: &str, grader: &dyn Grader, is_one: bool) -> Vec<(String, 
         )
     };
     handins.into_iter().map(of_handin).collect()
+}
+
+/// True for one submission with notes beside it, and false for a folder with a file of each student.
+fn is_own_folder(handins: &[Handin], grader: &dyn Grader) -> bool {
+    let submissions = handins.iter().filter(|it| it.files.iter().any(|file| grader.is_submission(file)));
+    handins.iter().all(Handin::is_loose) && (handins.len() == 1 || submissions.take(2).count() == 1)
 }
 
 /// The rows of a file that is a table. Excel saves one with tabs as `.txt`, which a script has only to indent.
@@ -87,8 +88,9 @@ pub fn text(file: &File) -> Result<String> {
     Ok(if file.has_ending(&["html", "htm"]) { html::text(&text) } else { text })
 }
 
-/// The link of a run in a text, which may have other words around it.
-pub fn link_in(text: &str) -> Option<&str> {
-    let is_run = |word: &&str| word.contains('#') && link::decode(word).is_ok();
-    text.split_whitespace().take(1_000).find(is_run).or_else(|| link::is_link(text).then_some(text.trim()))
+/// The link of a run in a text, which may have other words around it: as it is written, and its run or why it has none.
+pub fn link_in(text: &str) -> Option<(&str, Result<Link>)> {
+    let mut addresses = text.split_whitespace().take(1_000).filter(|word| word.contains('#'));
+    let run = addresses.find_map(|word| Some((word, Ok(link::decode(word).ok()?))));
+    run.or_else(|| link::is_link(text).then(|| (text.trim(), link::decode(text.trim()).map_err(Into::into))))
 }

@@ -3,11 +3,8 @@
 use anyhow::{Context as _, Result, ensure};
 use std::io::{self, Read};
 use std::path::{MAIN_SEPARATOR, Path};
-use switchyard_office::{Budget, File, TEXT_MAX, is_archive, unpack};
+use switchyard_office::{ARCHIVE_MAX, Budget, File, TEXT_MAX, is_archive, unpack};
 use walkdir::WalkDir;
-
-/// The largest archive, in bytes.
-const ARCHIVE_MAX: usize = 500_000_000;
 
 /// The files at `path`; not empty. What cannot be had is a file with an error, and has `path` itself if that is all of it.
 pub fn download(path: &str) -> Vec<File> {
@@ -42,13 +39,12 @@ fn read(path: &Path) -> Result<Vec<u8>> {
     start(std::fs::File::open(path).context("the file cannot be opened")?)
 }
 
-/// All of an archive, and of any other file enough to see that it is too long.
+/// All of a file, or enough to see that it is too long for its kind.
 fn start(mut source: impl Read) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.by_ref().take(TEXT_MAX as u64 + 1).read_to_end(&mut bytes).context("the file cannot be read")?;
     if bytes.starts_with(b"PK") {
         source.take(ARCHIVE_MAX as u64).read_to_end(&mut bytes).context("the file cannot be read")?;
-        ensure!(bytes.len() <= ARCHIVE_MAX, "the archive has more than {} MB", ARCHIVE_MAX / 1_000_000);
     }
     Ok(bytes)
 }

@@ -14,7 +14,7 @@ use switchyard::export::database::{Design, WORK_TABLES};
 use switchyard::race::{Better, Estimate, Unit, Work, shortfalls};
 
 /// Fewer seeds say too little about their spread to stop on.
-const FIRST_LOOK: usize = 20;
+const SEEDS_MIN: usize = 20;
 
 #[derive(Serialize)]
 pub struct Conclusion<'a> {
@@ -70,7 +70,7 @@ pub struct StoppingRule<'a> {
 impl<'a> StoppingRule<'a> {
     pub fn new(design: &'a Design) -> Self {
         let all = design.seeds as usize;
-        Self { design, seeds: if design.stop.is_some() { all.min(FIRST_LOOK) } else { all }, whole: 0 }
+        Self { design, seeds: if design.stop.is_some() { all.min(SEEDS_MIN) } else { all }, whole: 0 }
     }
 
     /// How many seeds count; `None` while trials are missing.

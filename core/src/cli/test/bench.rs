@@ -72,13 +72,13 @@ impl Bench {
         let Ok(mut process) = Process::start(self.program.command(folder.path(), None)) else { return Ok(None) };
         let init = |id| json!({"src": "c0", "dest": name, "body": {"type": "init", "msg_id": id, "node_id": name, "node_ids": test.nodes}});
         let (began, patience) = (Stopwatch::start(), Duration::from_micros(test.init_timeout.0));
-        let mut is_well = process.write(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
-        while is_well && process.lines.is_empty() {
+        let mut is_healthy = process.write(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
+        while is_healthy && process.lines.is_empty() {
             let ready = poll([&process].into_iter(), Duration::from_millis(100))[0];
-            is_well = process.exchange(ready, &mut log).is_ok() && !process.is_over() && began.elapsed() < patience;
+            is_healthy = process.exchange(ready, &mut log).is_ok() && !process.is_over() && began.elapsed() < patience;
         }
         process.stop(&mut log);
-        Ok((!is_well).then(|| {
+        Ok((!is_healthy).then(|| {
             format!(
                 "in real time {name} does not answer when 2 lines arrive in one read: input has to be split at line breaks{}",
                 log.end()

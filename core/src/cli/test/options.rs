@@ -138,7 +138,7 @@ impl Options {
     }
 
     /// A note about an argument for the program that was probably meant as a flag, such as one with an en dash.
-    pub fn stray_flag(&self) -> Option<String> {
+    pub fn misplaced_flag(&self) -> Option<String> {
         let is_dash = |letter| ('\u{2010}'..='\u{2015}').contains(&letter) || letter == '\u{2212}';
         let is_stray = |word: &&str| word.starts_with(is_dash) || Nemesis::ALL.iter().any(|(name, _)| name == word);
         let word = self.arguments.iter().filter_map(|word| word.to_str()).find(is_stray)?;

@@ -52,7 +52,7 @@ fn a_short_stop_and_a_low_load_heal_by_themselves() {
 
 #[test]
 fn closed_loops_meet_mean_value_analysis() {
-    for clients in [1, 5, 12, 40] {
+    for &clients in cases(&[12][..], &[1, 5, 12, 40]) {
         let case = json!({"clients": clients, "thinkTime": 1, "stations": [{"demand": 0.06}, {"demand": 0.1}]});
         let expected = solve("queueing/closed", &case)["throughput"].as_f64().unwrap();
         let scenario = parse(&format!(

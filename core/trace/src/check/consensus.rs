@@ -60,14 +60,14 @@ impl LogChecker {
         let seen = Seen { status, last_term: replica.term_at(status.last).unwrap_or_default() };
         // Most messages change neither a role nor a log.
         if self.replicas.get(usize::from(id.0)) != Some(&seen) {
-            return self.look_at_change(id, replica, seen);
+            return self.check_change(id, replica, seen);
         }
         let broken = |invariant| Violation { invariant, replica: id, term: status.term, index: Index::ZERO };
         replica.broken().map_or(Ok(()), |invariant| Err(broken(invariant)))
     }
 
     #[inline(never)]
-    fn look_at_change(&mut self, id: ReplicaId, replica: &impl Protocol, seen: Seen) -> Result<(), Violation> {
+    fn check_change(&mut self, id: ReplicaId, replica: &impl Protocol, seen: Seen) -> Result<(), Violation> {
         let (place, status) = (usize::from(id.0), seen.status);
         if self.replicas.len() <= place {
             self.replicas.resize(place + 1, Seen::default());

@@ -75,7 +75,7 @@ impl Trace {
 
     /// The event with this number, when it is still known.
     pub fn get(&self, seq: Seq) -> Option<&Event> {
-        self.place_of(seq).map(|place| self.at(place))
+        self.index_of(seq).map(|place| self.at(place))
     }
 
     /// The events, oldest first.
@@ -107,7 +107,7 @@ impl Trace {
 
     /// What was compared for the decision of this event, the chosen first.
     pub fn candidates(&self, seq: Seq) -> impl Iterator<Item = &Candidate> {
-        let found = self.place_of(seq).map(|place| {
+        let found = self.index_of(seq).map(|place| {
             let (chunk, place) = self.chunk(place);
             chunk.of(place)
         });
@@ -128,7 +128,7 @@ impl Trace {
         }
     }
 
-    fn place_of(&self, seq: Seq) -> Option<usize> {
+    fn index_of(&self, seq: Seq) -> Option<usize> {
         let place = seq.0.checked_sub(self.first().0)? as usize;
         (place < self.len()).then_some(place)
     }

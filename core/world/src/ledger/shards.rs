@@ -41,8 +41,13 @@ impl Ledger {
     }
 
     /// Takes the holders at the start of a run: so many for each shard, one shard after the other.
-    pub fn found_shards(&mut self, replicas: usize, slots: Vec<NodeId>) {
+    pub fn init_shards(&mut self, replicas: usize, slots: Vec<NodeId>) {
         self.shards = ShardMap { replicas, slots };
+    }
+
+    /// The released name of [`Self::init_shards`].
+    pub fn found_shards(&mut self, replicas: usize, slots: Vec<NodeId>) {
+        self.init_shards(replicas, slots);
     }
 
     /// `boot` is the start of `to` in which it got the copy.
@@ -71,7 +76,7 @@ mod tests {
         for node in [a, b, c, d] {
             ledger.apply(&Command::Join { node, boot: 1 });
         }
-        ledger.found_shards(2, vec![a, b]);
+        ledger.init_shards(2, vec![a, b]);
         assert_eq!(ledger.move_shard(0, [a, b], 1), Outcome::Ignored, "b holds it already");
         assert_eq!(ledger.move_shard(0, [a, c], 1), Outcome::Applied { attempt: 0 });
         assert_eq!(ledger.move_shard(0, [a, d], 1), Outcome::Ignored, "a is replaced already");

@@ -46,7 +46,7 @@ pub(super) struct Batch {
     /// By job.
     jobs: Vec<stages::Progress>,
     /// By control node.
-    books: Vec<batch_ledger::BatchLedger>,
+    ledgers: Vec<batch_ledger::BatchLedger>,
     /// Tasks that are cancelled and have not ended, each with the event that told so.
     cancelled: Vec<(TaskId, Option<Seq>)>,
     /// By node, as of the last look for slow tasks.
@@ -70,12 +70,12 @@ struct Member {
 }
 
 impl Batch {
-    fn place_of(&self, task: TaskId) -> Option<usize> {
+    fn index_of(&self, task: TaskId) -> Option<usize> {
         self.members.binary_search_by_key(&task, |member| member.task).ok()
     }
 
     fn member(&self, task: TaskId) -> Option<Member> {
-        self.place_of(task).map(|place| self.members[place])
+        self.index_of(task).map(|place| self.members[place])
     }
 
     /// The event that told so, for a task that is cancelled.
@@ -86,7 +86,7 @@ impl Batch {
     /// About how many bytes a copy takes.
     #[inline(never)]
     pub fn weight(&self) -> usize {
-        self.members.len() * 96 + self.jobs.len() * 256 * (1 + self.books.len())
+        self.members.len() * 96 + self.jobs.len() * 256 * (1 + self.ledgers.len())
     }
 }
 
@@ -98,7 +98,7 @@ impl World {
         self.batch = Some(Arc::new(Batch {
             members: Vec::new(),
             jobs: vec![stages::Progress::default(); spec.jobs.len()],
-            books: Vec::new(),
+            ledgers: Vec::new(),
             cancelled: Vec::new(),
             slow: Vec::new(),
             wake: TimerId::NONE,
@@ -127,7 +127,7 @@ impl World {
     pub(super) fn is_member(&self, task: TaskId) -> bool {
         #[inline(never)]
         fn has(batch: &Batch, task: TaskId) -> bool {
-            batch.place_of(task).is_some()
+            batch.index_of(task).is_some()
         }
         self.batch.as_deref().is_some_and(|batch| has(batch, task))
     }

@@ -13,7 +13,7 @@
 //! | `apply` | committed entries become commands of the ledger |
 //! | `congestion` | group commit and the suppression of repeated commands, under overload |
 //! | `leadership` | who serves, and what a new leader recovers |
-//! | `lapse` | what a primary remembers until its lease is renewed |
+//! | `not_serving` | what a primary remembers until its lease is renewed |
 //! | `membership` | control nodes that join and leave |
 
 pub(super) mod node;
@@ -27,5 +27,5 @@ pub(super) mod propose;
 pub(super) mod apply;
 mod congestion;
 pub(super) mod leadership;
-pub(super) mod lapse;
+pub(super) mod not_serving;
 pub(super) mod membership;

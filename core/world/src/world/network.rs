@@ -11,7 +11,7 @@
 //! | `datagram` | messages between control nodes: lost ones are not sent again |
 
 pub(super) mod link;
-mod ways;
+mod link_table;
 mod slots;
 pub(super) mod site;
 pub(super) mod message;

@@ -97,7 +97,7 @@ impl World {
         }
         let late =
             overdue.map(|group| Group { tasks: group.tasks + behind.map_or(0, |it| it.tasks), ..group }).or(behind);
-        let fault = late.and_then(|_| self.lasting_fault());
+        let fault = late.and_then(|_| self.active_fault());
         let stuck = late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
         let Group { cause, since, first, .. } = stuck.unwrap_or_else(|| Group {
             cause: self.busy_cause(&survey, bound),

@@ -117,7 +117,7 @@ impl World {
             Timer::Datagram(number) => self.on_datagram(number, sink),
             Timer::Heal => self.signal(Signal::Due, None, sink),
             Timer::Alarm(alarm) => self.evaluate_alarm(alarm, sink),
-            Timer::Wear(node) => self.on_wear(node, sink),
+            Timer::UnitFailure(node) => self.on_failure_timer(node, sink),
             Timer::Repaired(node) => self.on_repaired(node, sink),
             Timer::Takeover(node) => self.on_takeover(node, sink),
             Timer::Domain(domain) => self.on_domain(domain, sink),
@@ -139,7 +139,7 @@ impl World {
                 self.on_task_lost(task, cause, sink)
             }
             Command::NodeDown { node, .. } => {
-                self.count_conviction(node);
+                self.count_declared_dead(node);
                 self.signal(Signal::Down(node), cause, sink);
             }
             Command::NodeUp { node } | Command::Join { node, .. } | Command::RemoveNode { node } => {
@@ -169,13 +169,13 @@ impl World {
         let healing = &state.healing;
         Some(Box::new(ResilienceView {
             clients: (!state.groups.is_empty())
-                .then(|| state.client_figures(self.now, self.outages_until(state, self.now).0)),
+                .then(|| state.client_metrics(self.now, self.outages_until(state, self.now).0)),
             detector: state.detection.as_ref().map(|detection| detection.figures(self.now)),
             healing: healing.figures,
             alarms: state.alarms.iter().map(|alarm| alarm.view.clone()).collect(),
             availability: state.units.as_ref().map(|units| self.availability(units)),
             ejected: healing.ejected.clone(),
-            spares: state.spares().filter(|node| self.workers[node.index()].is_well()).collect(),
+            spares: state.spares().filter(|node| self.workers[node.index()].is_healthy()).collect(),
             policies: self.active_policies.policies.clone(),
             errors: state.errors.clone(),
         }))
@@ -205,7 +205,7 @@ impl World {
     pub(super) fn serving_control(&self) -> Option<ReplicaId> {
         let control = if self.plane.is_some() { self.leader()? } else { ReplicaId(0) };
         let node = &self.controls[control.index()];
-        node.replica.as_ref().is_none_or(|replica| node.serving && replica.is_well()).then_some(control)
+        node.replica.as_ref().is_none_or(|replica| node.serving && replica.is_healthy()).then_some(control)
     }
 
     /// An input about a worker.

@@ -17,7 +17,7 @@ use switchyard_trace::trace::AnySink;
 /// So many operations take about as long as a step without a script.
 const OPERATIONS_PER_STEP: u64 = 16;
 /// The most operations at one moment of simulated time, and what each task that arrives at that moment adds.
-const OPERATIONS_PER_MOMENT: u64 = 3_000_000;
+const OPERATIONS_PER_INSTANT: u64 = 3_000_000;
 const OPERATIONS_PER_ARRIVAL: u64 = 20_000;
 
 /// The most operations for the keys of one view. A script may be slow only between events, where no step would notice.
@@ -88,7 +88,7 @@ impl World {
         let start = self.steps;
         while self.steps - start < most && scripts.halt.is_none() {
             let arrivals = self.counts.arrived - scripts.arrived;
-            meter::start((OPERATIONS_PER_MOMENT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.spent));
+            meter::start((OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.spent));
             // With its scripts taken out, the world steps as any other.
             let (before, stepped) = (self.counts.arrived, self.go(until, 1, sink) == 1);
             let meter::Reading { spent, halt, printed } = meter::stop(self.now);
@@ -122,7 +122,7 @@ impl World {
             .knowing(&self.setup.classes, &self.setup.tenants);
         let task = Self::viewing(|| self.next_item()).map(|item| records::task(&script, &item, item.mark));
         let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node);
-        let shown: Vec<_> = task.into_iter().chain(node).chain(self.scripted_metrics()).collect();
+        let shown: Vec<_> = task.into_iter().chain(node).chain(self.script_metrics()).collect();
         let value = |name: &str| match name.split_once('.') {
             None => (name == "now").then(|| records::seconds(self.now.0)),
             Some((_, "turn")) if self.active_policies.policies.queue.script().is_none() => None,

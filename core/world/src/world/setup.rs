@@ -20,7 +20,7 @@ pub(in crate::world) struct Setup {
     pub until: Time,
     pub seed: u64,
     /// How many steps the scenario's script has.
-    pub scripted: usize,
+    pub script_steps: usize,
     /// The policies at the start.
     pub policies: Policies,
     pub classes: Vec<String>,
@@ -110,7 +110,7 @@ impl Setup {
         let mut setup = Self {
             until: scenario.until.unwrap_or(Time::NEVER),
             seed: scenario.seed,
-            scripted: scenario.script.len(),
+            script_steps: scenario.script.len(),
             policies: scenario.policies.clone(),
             classes: Vec::new(),
             tenants: vec![String::new()],
@@ -160,7 +160,7 @@ impl Setup {
     }
 
     /// The mean time of a message between the regions that are furthest apart.
-    pub fn longest_way(&self) -> Duration {
+    pub fn longest_latency(&self) -> Duration {
         self.latency + self.distances.iter().copied().max().unwrap_or_default()
     }
 

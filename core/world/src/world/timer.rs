@@ -19,7 +19,7 @@ pub(super) enum Timer {
     /// A message between control nodes arrives, or is lost.
     Packet(u32),
     /// A slow control node is done with what it is at.
-    Attend(ReplicaId),
+    InboxDone(ReplicaId),
     /// A control node's disk has made something durable.
     Synced(ReplicaId),
     /// A control node asks its peers again for a corrupted entry.
@@ -29,9 +29,9 @@ pub(super) enum Timer {
     /// The operator looks how far a change of members has come.
     Operator,
     /// The gateway has no answer yet to what it asked for.
-    Patience(u8, u32),
+    GatewayTimeout(u8, u32),
     /// No leader acknowledged what a worker reported.
-    Insist(NodeId),
+    ResendReports(NodeId),
     /// A worker may return the requests that it has refused.
     Refuse(NodeId),
     /// An input of the script happens.
@@ -102,7 +102,7 @@ pub(super) enum Timer {
     Heal,
     Alarm(u16),
     /// A unit may fail.
-    Wear(NodeId),
+    UnitFailure(NodeId),
     Repaired(NodeId),
     Takeover(NodeId),
     /// A failure domain fails, or is mended.
@@ -148,15 +148,15 @@ impl World {
             Timer::Evict { control, node } => self.on_evict(control, node, sink),
             Timer::Replica { control, place } => self.on_replica_timer(control, place, sink),
             Timer::Packet(slot) => self.on_packet(slot, sink),
-            Timer::Attend(control) => self.on_attended(control, sink),
+            Timer::InboxDone(control) => self.on_inbox_done(control, sink),
             Timer::Synced(control) => self.on_synced(control, sink),
             Timer::Repair(control) => self.on_repair_due(control, sink),
             Timer::Probe => self.on_probe(sink),
             Timer::Operator => self.on_operator(sink),
             Timer::Offer(control) => self.on_offer(control),
-            Timer::Patience(kind, number) => self.on_patience((kind, number), sink),
-            Timer::Insist(node) => self.on_insist(node, sink),
-            Timer::Refuse(node) => self.must_sift(node),
+            Timer::GatewayTimeout(kind, number) => self.on_gateway_timeout((kind, number), sink),
+            Timer::ResendReports(node) => self.on_resend_reports(node, sink),
+            Timer::Refuse(node) => self.must_recheck_fit(node),
             Timer::Script(place) => self.on_step(place as usize, sink),
             Timer::Stage(_) | Timer::Reschedule | Timer::Speculate => self.on_batch_timer(timer, sink),
             Timer::ScaleService(_)

@@ -30,7 +30,7 @@ impl Lab {
         let is_unrun = seen.shown.consistency.is_none()
             && seen.drawing.is_none()
             && (about.explorable || !about.conditions.is_empty());
-        let Some(story) = seen.shown.story.as_ref().filter(|_| !is_unrun) else { return self.invitation(seen) };
+        let Some(story) = seen.shown.story.as_ref().filter(|_| !is_unrun) else { return self.placeholder(seen) };
         html! {
             <>
                 <div class="verdict" role="status">
@@ -57,7 +57,7 @@ impl Lab {
     }
 
     /// In the place of a picture: a setting has no run before a search finds one, and the playground shows the scheduler's.
-    fn invitation(&self, seen: &Seen) -> Html {
+    fn placeholder(&self, seen: &Seen) -> Html {
         let (language, about) = (self.language, &seen.shown.about);
         let is_finding = seen.look.origin == Origin::Search;
         let (headline, words) = match (&about.playground, is_finding) {

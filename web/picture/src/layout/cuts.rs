@@ -39,7 +39,7 @@ pub fn groups(view: &View) -> Vec<usize> {
 
 /// Lines between neighbours of different groups: straight through where there are two places to cut, and from each place
 /// towards the middle where there are more.
-pub fn rifts(groups: &[usize]) -> Vec<Line> {
+pub fn partition_lines(groups: &[usize]) -> Vec<Line> {
     let count = groups.len();
     let at = |place: usize, radius: f64| {
         let (sin, cos) = libm::sincos(TAU * (place as f64 + 0.5) / count as f64);
@@ -135,15 +135,15 @@ mod tests {
 
     #[test]
     fn two_groups_are_parted_by_one_line_and_more_by_rays() {
-        assert!(rifts(&[0, 0, 0]).is_empty());
-        let halves = rifts(&[0, 0, 2, 2]);
+        assert!(partition_lines(&[0, 0, 0]).is_empty());
+        let halves = partition_lines(&[0, 0, 2, 2]);
         assert_eq!(halves.len(), 1, "{halves:?}");
         // Between the second and the third, and between the fourth and the first: below right and above left.
         let [x1, y1, x2, y2] = halves[0];
         assert!(x1 > 80.0 && y1 > 80.0 && x2 < 20.0 && y2 < 20.0, "{halves:?}");
-        assert_eq!(rifts(&[0, 1, 2]).len(), 3);
-        assert_eq!(rifts(&[0, 1, 0, 1]).len(), 4, "groups that sit between one another");
-        assert_eq!(rifts(&[0, 1]).len(), 1);
+        assert_eq!(partition_lines(&[0, 1, 2]).len(), 3);
+        assert_eq!(partition_lines(&[0, 1, 0, 1]).len(), 4, "groups that sit between one another");
+        assert_eq!(partition_lines(&[0, 1]).len(), 1);
     }
 
     #[test]

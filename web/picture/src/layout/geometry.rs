@@ -42,7 +42,7 @@ impl Rect {
     }
 
     /// The same for a disc that fills the box.
-    pub fn disc_rim(&self, to: Point) -> Point {
+    pub fn disc_border(&self, to: Point) -> Point {
         let from = self.middle();
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let far = (dx * dx + dy * dy).sqrt().max(1e-9);
@@ -102,7 +102,7 @@ impl Track {
 
 /// From one box straight to another, rim to rim. `disc` is true where the second is drawn as a disc.
 pub fn straight(from: Rect, to: Rect) -> Track {
-    let (start, end) = (from.rim(to.middle()), to.disc_rim(from.middle()));
+    let (start, end) = (from.rim(to.middle()), to.disc_border(from.middle()));
     Track::new(vec![start, end])
 }
 
@@ -111,7 +111,7 @@ const SIDE: f64 = 3.5;
 
 /// Between two discs, on the right-hand side of the straight line.
 pub fn chord(from: Rect, to: Rect) -> Track {
-    let (start, end) = (from.disc_rim(to.middle()), to.disc_rim(from.middle()));
+    let (start, end) = (from.disc_border(to.middle()), to.disc_border(from.middle()));
     let far = distance(start, end).max(1e-9);
     let (x, y) = (-(end.y - start.y) / far * SIDE, (end.x - start.x) / far * SIDE);
     Track::new([start, end].map(|point| Point { x: point.x + x, y: point.y + y }).to_vec())
@@ -145,11 +145,11 @@ pub fn spur(control: Rect, grid: Rect, card: Rect, gap: f64) -> Track {
     let turn = Point { x: door.x, y: rail };
     if beside {
         let switch = Point { x: grid.x - 2.0 * gap, y: rail };
-        return Track::new(vec![control.disc_rim(switch), switch, turn, door]);
+        return Track::new(vec![control.disc_border(switch), switch, turn, door]);
     }
     // The grid is below: down to the first rail, and beside the grid to the others, like a ladder.
     let head = Point { x: control.middle().x, y: grid.y - gap / 2.0 };
-    let mut points = vec![control.disc_rim(head), head];
+    let mut points = vec![control.disc_border(head), head];
     if rail > head.y + 1.0 {
         points.extend([Point { x: grid.x - gap / 2.0, y: head.y }, Point { x: grid.x - gap / 2.0, y: rail }]);
     }
@@ -171,8 +171,8 @@ mod tests {
     fn rims_are_on_the_edge() {
         let right = Point { x: 400.0, y: 150.0 };
         assert_eq!(CONTROL.rim(right), Point { x: 200.0, y: 150.0 });
-        assert_eq!(CONTROL.disc_rim(right), Point { x: 200.0, y: 150.0 });
-        let corner = CONTROL.disc_rim(Point { x: 500.0, y: 500.0 });
+        assert_eq!(CONTROL.disc_border(right), Point { x: 200.0, y: 150.0 });
+        let corner = CONTROL.disc_border(Point { x: 500.0, y: 500.0 });
         assert!((distance(corner, CONTROL.middle()) - 50.0).abs() < 1e-9);
     }
 

@@ -147,7 +147,7 @@ pub fn scale(lanes: &[Frame]) -> Duration {
 }
 
 /// The leader, or else the node that is furthest ahead.
-pub fn foremost(lane: &Frame) -> Option<&ControlView> {
+pub fn most_advanced(lane: &Frame) -> Option<&ControlView> {
     let up = lane.view.control.iter().filter(|node| node.health != Health::Crashed);
     lane.leader().or(up.max_by_key(|node| (node.replica.current_term, node.replica.last_index)))
 }

@@ -13,13 +13,13 @@ impl Player {
     /// nothing was found before `enough`.
     pub fn go_on(&mut self, still: bool, enough: impl FnMut() -> bool) -> bool {
         if let Some(goal) = self.goal.take() {
-            self.stand_at(goal);
+            self.pause_at(goal);
             return true;
         }
         let now = self.session.borrow().now();
         let Some(goal) = self.next_cue(now, enough) else { return false };
         if still {
-            self.stand_at(goal);
+            self.pause_at(goal);
             return true;
         }
         let from = run_up(now, goal, Duration(self.speed.simulated(1)));
@@ -35,7 +35,7 @@ impl Player {
     pub fn go_back(&mut self) {
         let now = self.session.borrow().now();
         let before = self.cues.as_ref().and_then(|cues| cues.before(now));
-        self.stand_at(before.unwrap_or(Time::ZERO));
+        self.pause_at(before.unwrap_or(Time::ZERO));
     }
 
     /// A sentence just stopped the run, by this event.
@@ -46,7 +46,7 @@ impl Player {
         }
     }
 
-    fn stand_at(&mut self, at: Time) {
+    fn pause_at(&mut self, at: Time) {
         self.set_playing(false);
         self.seek(at);
     }

@@ -3,7 +3,7 @@
 //! An election that does not end would hold the run for minutes, so slow motion ends after [`HOLD`] of watching.
 
 use crate::quorum::can_elect;
-use crate::race::LaneMoment;
+use crate::race::LaneState;
 use crate::speed::Speed;
 use crate::timeline::{Mark, Timeline};
 use switchyard::clock::Duration;
@@ -70,8 +70,8 @@ impl Easing {
     }
 
     /// Looks at protocols side by side: slow from the first campaign after a fault until all answer, if that is soon.
-    pub fn follow_lanes(&mut self, lanes: &[LaneMoment]) {
-        let since_campaign = |lane: &LaneMoment| {
+    pub fn follow_lanes(&mut self, lanes: &[LaneState]) {
+        let since_campaign = |lane: &LaneState| {
             let failover = lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;
             Some(lane.view.now.since(failover.phases.into_iter().flatten().next()?))
         };

@@ -13,10 +13,10 @@ impl Player {
         self.run += 1;
         self.carry = TimeRemainder::default();
         self.behind = false;
-        self.alarmed = false;
+        self.stopped_at_violation = false;
         self.easing.renew();
         self.lanes = None;
-        (self.hit, self.sought, self.claim) = (None, None, None);
+        (self.hit, self.seek_target, self.claim) = (None, None, None);
         // They are looked for anew.
         self.cues = None;
         // What was waited for may name what is not there any more.
@@ -82,7 +82,7 @@ impl Player {
     /// Goes to the next event of a kind, or to the last before this moment, and stops. `None` when there is none, or none
     /// was found before `enough`.
     pub fn jump(&mut self, kind: EventCategory, forward: bool, mut enough: impl FnMut() -> bool) -> Option<Seq> {
-        (self.playing, self.sought) = (false, None);
+        (self.playing, self.seek_target) = (false, None);
         self.carry = TimeRemainder::default();
         let mut session = self.session.borrow_mut();
         let known = if forward { session.next_known(kind) } else { session.last_known(kind) };

@@ -2,7 +2,7 @@
 
 use super::Player;
 use crate::frame::{Frame, Moment, Side};
-use crate::race::{LaneMoment, Lanes};
+use crate::race::{LaneState, Lanes};
 use crate::timeline::Timeline;
 use std::rc::Rc;
 use switchyard::consensus::ControlPolicy;
@@ -48,7 +48,7 @@ impl Player {
 impl Protocols {
     /// Each lane as a frame of its own, so that what draws a run draws a lane.
     pub fn frames(&self, run: &Moment) -> Vec<Frame> {
-        let frame = |(place, lane): (u8, &LaneMoment)| {
+        let frame = |(place, lane): (u8, &LaneState)| {
             let branch = lane.session().branch();
             let moment = run.beside(Side::Lane(place), lane.view.clone(), Timeline::new(0));
             Frame(Rc::new(Moment { branch, session: Rc::clone(&lane.session), ..moment }))

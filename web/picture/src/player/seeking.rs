@@ -34,7 +34,7 @@ impl Player {
 
     /// Once, on arriving at the moment of its link: where the run differs from the shared one, and the version that shared it.
     pub fn take_departure(&mut self) -> Option<(Departure, String)> {
-        let Claim { at, hash, marks, engine } = self.claim.take_if(|_| self.sought.is_none())?;
+        let Claim { at, hash, marks, engine } = self.claim.take_if(|_| self.seek_target.is_none())?;
         let session = self.session.borrow();
         let is_there = session.now() == at || session.now() < at && session.is_over();
         (is_there && hash != session.fingerprint().value()).then(|| (session.departure(&marks), engine))
@@ -48,14 +48,14 @@ impl Player {
         let mut session = self.session.borrow_mut();
         let has_script = session.scenario().has_script() || session.inputs().iter().any(|step| step.input.has_script());
         let steps = if has_script { AT_ONCE } else { u64::MAX };
-        self.sought = (!session.advance(to, steps) && !session.is_over()).then_some(to);
+        self.seek_target = (!session.advance(to, steps) && !session.is_over()).then_some(to);
     }
 
     /// The moment that is shown or sought; [`Time::NEVER`] at the regular end of the run.
     pub fn destination(&self) -> Time {
         let session = self.session.borrow();
         let has_ended = session.is_over() && session.world().script_fault().is_none();
-        self.sought.unwrap_or(if has_ended { Time::NEVER } else { session.now() })
+        self.seek_target.unwrap_or(if has_ended { Time::NEVER } else { session.now() })
     }
 
     /// Goes on with a seek as far as `enough` allows; true when it has arrived.
@@ -66,7 +66,7 @@ impl Player {
                 return false;
             }
         }
-        self.sought = None;
+        self.seek_target = None;
         true
     }
 }

@@ -1,6 +1,6 @@
 //! A script against built-in policies on the same tasks, each run to its end, and against the optimum where that is known.
 
-use super::EVENTS_KEPT;
+use super::EVENTS_MAX;
 use crate::text::{Lang, Text, name_of_key};
 use std::rc::Rc;
 use switchyard::balance::Balance;
@@ -196,7 +196,7 @@ impl Rivals {
     pub fn work(&mut self, mut enough: impl FnMut() -> bool) -> bool {
         while let Some(place) = self.rows.iter().position(|row| row.outcome.is_none()) {
             let config = Rc::clone(&self.rows[place].config);
-            let begun = || Some((Session::from_config_keeping(RunConfig::clone(&config), EVENTS_KEPT).ok()?, 0));
+            let begun = || Some((Session::from_config_keeping(RunConfig::clone(&config), EVENTS_MAX).ok()?, 0));
             let Some((mut session, steps)) = self.running.take().or_else(begun) else {
                 // The scenario does not allow this policy.
                 self.rows.remove(place);

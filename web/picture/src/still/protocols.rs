@@ -63,7 +63,7 @@ pub fn told(lanes: &[Frame], lang: Lang) -> Vec<String> {
 
 fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
     let letters = |lane| {
-        let entries = protocols::foremost(lane).map_or(&[][..], protocols::last_entries);
+        let entries = protocols::most_advanced(lane).map_or(&[][..], protocols::last_entries);
         let letters: Vec<_> = entries.iter().filter_map(|entry| entry.letter).map(String::from).collect();
         Cell { text: letters.join(" "), ..Cell::default() }
     };

@@ -67,7 +67,7 @@ pub fn mesh(pen: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend:
             head(pen, [x, y], angle, 7.0, Colour::Bad);
         }
     }
-    for rift in cuts::rifts(&groups) {
+    for rift in cuts::partition_lines(&groups) {
         let parts = if count < 3 { vec![rift] } else { cuts::spared(rift) };
         for part in parts {
             pen.line(drawn(part), Style::line(Colour::Bad, 1.1 * unit).dash("13 7"));

@@ -28,7 +28,7 @@ const BETWEEN: f64 = 28.0;
 /// Where columns begin, below their headings.
 const TOP: f64 = 46.0;
 /// Below this width workers stand under the control plane, as on a phone: beside it there is no room for them.
-const ABREAST: f64 = 640.0;
+const SIDE_BY_SIDE_WIDTH: f64 = 640.0;
 /// The height of the heading of workers that stand below.
 const HEADING: f64 = 40.0;
 
@@ -92,7 +92,7 @@ fn ring_area(plan: &Plan) -> Rect {
 fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Plan, f64) {
     let replicated = !view.control.is_empty();
     let inner = width - 2.0 * MARGIN;
-    let below = !bare && width < ABREAST;
+    let below = !bare && width < SIDE_BY_SIDE_WIDTH;
     // Without a workload, nothing enters.
     let entered = !view.classes.is_empty() || view.services.is_empty();
     let plane = match (bare, replicated) {

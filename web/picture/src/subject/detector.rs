@@ -26,7 +26,7 @@ use watch::{Method, Watch};
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob };
 
 /// The telling parameter of each detector, with its usual values; lengths of time are seconds.
-const TELLING: [(&str, &str, &[f64]); 5] = [
+const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [
     ("fixed_timeout", "timeout", &[1.1, 1.3, 1.6, 2.0, 3.0, 5.0]),
     ("phi_accrual", "threshold", &[1.0, 2.0, 4.0, 8.0, 16.0]),
     ("chen", "margin", &[0.1, 0.25, 0.5, 1.0, 2.0]),
@@ -149,7 +149,7 @@ fn titled(pen: &mut SvgBuilder, area: Area, title: &str) -> Area {
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(redundancy) = scenario.redundancy else {
         let policy = scenario.policies.detector.as_ref()?;
-        let (_, key, usual) = TELLING.iter().find(|line| line.0 == policy.key())?;
+        let (_, key, usual) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
         return parameter(lang, "detect", policy, key, usual);
     };
     let (needed, count) =

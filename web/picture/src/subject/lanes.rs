@@ -115,7 +115,7 @@ pub fn seconds(value: f64) -> String {
 }
 
 /// A figure in one line of 18 pixels, where there is no room for [`crate::parts::figure`].
-pub fn figure_line(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
+pub fn metric_line(pen: &mut SvgBuilder, area: Area, colour: Colour, [name, value]: [&str; 2]) {
     let kind = TextStyle::new(17.0, colour).bold();
     label(pen, (area.x, area.y + 14.0), heading(), area.width - width(kind, value) - 8.0, name);
     pen.text(area.right(), area.y + 15.0, kind.end(), value);

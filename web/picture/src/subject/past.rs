@@ -46,7 +46,7 @@ pub fn horizon(frame: &Frame, trace: &Trace) -> Time {
 pub fn faults(frame: &Frame) -> Vec<Fault> {
     let (trace, mut faults, mut next) = (frame.trace(), Vec::new(), Seq(0));
     let horizon = horizon(frame, &trace);
-    let early = input_moments(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(4));
+    let early = input_times(frame, horizon).into_iter().flat_map(|at| trace.since(trace.first_at(at)).take(4));
     for event in early.filter(|event| event.at < horizon).chain(since(frame, &trace, horizon)) {
         if event.seq >= next {
             next = Seq(event.seq.0 + 1);
@@ -59,7 +59,7 @@ pub fn faults(frame: &Frame) -> Vec<Fault> {
     faults
 }
 
-fn input_moments(frame: &Frame, before: Time) -> Vec<Time> {
+fn input_times(frame: &Frame, before: Time) -> Vec<Time> {
     let ends = |step: &Step| match &step.input {
         Input::Stall(spell) => [step.at, step.at + spell.length],
         _ => [step.at, Time::NEVER],

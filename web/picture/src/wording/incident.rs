@@ -136,7 +136,7 @@ fn part_text(part: Part) -> Text {
 }
 
 /// What the caption says of a run with clients or spares while there is no news.
-pub fn clients_story(frame: &Frame, lang: Lang) -> Option<String> {
+pub fn clients_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let Some(figures) = frame.view.metrics.clients() else {
         let up = frame.view.metrics.availability()?.up;
         return Some(lang.translate(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());

@@ -65,7 +65,7 @@ pub const MEAN: &str = "turnaround_mean";
 const WAITING: &str = "waiting";
 
 /// What a race calls the figure with this key, if it shows it.
-pub fn figure_label(key: &str) -> Option<Text> {
+pub fn metric_label(key: &str) -> Option<Text> {
     [&SHOWN[..], &RESILIENCE, &ELASTIC, &BATCH, &DISKS]
         .into_iter()
         .flatten()

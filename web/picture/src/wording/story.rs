@@ -5,7 +5,7 @@
 pub use super::StageCaption;
 use super::ending::ending;
 use super::standing::{self, able_leader, after_crash, leadership};
-use super::{counts, excuses, headline, narrate, news_lasts};
+use super::{caption_duration, counts, excuses, headline, narrate};
 use crate::frame::Frame;
 use crate::numbers::length;
 use crate::quorum::{is_awake, reaches_majority};
@@ -36,7 +36,7 @@ pub fn told(frame: &Frame, lang: Lang) -> StageCaption {
 fn with_violation(frame: &Frame, lang: Lang, story: StageCaption) -> StageCaption {
     let violation = standing::violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
-    match at.is_some_and(|at| frame.view.now.since(at) <= news_lasts(frame)) {
+    match at.is_some_and(|at| frame.view.now.since(at) <= caption_duration(frame)) {
         true => StageCaption { said: violation, more: excuses(frame, lang).into_iter().next().unwrap_or_default() },
         false => StageCaption { more: violation, ..story },
     }
@@ -58,7 +58,7 @@ fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
         return StageCaption { said: narrate(frame, lang).text, more: String::new() };
     }
-    let (trace, lasts) = (frame.trace(), news_lasts(frame));
+    let (trace, lasts) = (frame.trace(), caption_duration(frame));
     let past = trace.until(frame.view.next).rev().take(REACH);
     let mut recent = past.take_while(|event| frame.view.now.since(event.at) <= lasts);
     let news = recent.find(|event| turn(event).is_some() || is_news(event)).filter(|event| turn(event).is_none());
@@ -73,7 +73,7 @@ fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
             };
             StageCaption { said, more }
         }
-        _ => story(frame, lang).unwrap_or_else(|| as_it_stands(frame, lang)),
+        _ => story(frame, lang).unwrap_or_else(|| current_state_caption(frame, lang)),
     }
 }
 
@@ -97,7 +97,7 @@ fn is_of_worker(event: &Event) -> bool {
     node_of(event).is_some() && !matches!(event.kind, EventKind::OrderRefused { .. })
 }
 
-fn as_it_stands(frame: &Frame, lang: Lang) -> StageCaption {
+fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
     StageCaption { said: leadership(frame, lang), more: counts(frame, lang) }
 }
 
@@ -123,7 +123,7 @@ pub fn story(frame: &Frame, lang: Lang) -> Option<StageCaption> {
             Some(refusal) if is_awake(node) && has_lost(frame, node, event) => {
                 StageCaption { said: lang.fill(Text::StoryLost, &[&node.name]), more: headline(frame, lang, refusal) }
             }
-            _ => as_it_stands(frame, lang),
+            _ => current_state_caption(frame, lang),
         },
         EventKind::ReplicaCrashed { .. } => {
             StageCaption { said: lang.fill(Text::StoryCrashed, &[&node.name]), more: after_crash(frame, lang) }
@@ -161,7 +161,7 @@ fn has_lost(frame: &Frame, node: &ControlView, event: &Event) -> bool {
 }
 
 fn is_recent(frame: &Frame, event: &Event) -> bool {
-    frame.view.now.since(event.at) <= news_lasts(frame)
+    frame.view.now.since(event.at) <= caption_duration(frame)
 }
 
 /// A node has become the leader with so many votes of so many.

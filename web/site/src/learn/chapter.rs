@@ -50,11 +50,11 @@ pub fn filled(key: &str, markdown: &str, runs: &Runs, lang: Lang) -> Result<Stri
         let written = Written::parse(block)?;
         if puzzle::is(&written.exercise) { puzzle::html(&written.exercise, lang) } else { written.html(lang) }
     })?;
-    Ok(codes.iter().enumerate().fold(text, |text, (number, code)| text.replace(&veil(number), code)))
+    Ok(codes.iter().enumerate().fold(text, |text, (number, code)| text.replace(&placeholder(number), code)))
 }
 
 /// What stands for the code with this number while the rest is filled in: no chapter has these characters.
-fn veil(number: usize) -> String {
+fn placeholder(number: usize) -> String {
     format!("\u{e000}{number}\u{e001}")
 }
 
@@ -63,7 +63,7 @@ fn hidden(text: &str) -> (String, Vec<String>) {
     let mut codes = Vec::new();
     let mut hide = |code: String| {
         codes.push(code);
-        veil(codes.len() - 1)
+        placeholder(codes.len() - 1)
     };
     let mut out = String::with_capacity(text.len());
     let mut lines = text.split_inclusive('\n');

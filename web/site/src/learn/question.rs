@@ -83,7 +83,7 @@ pub struct Truth {
 /// How long the way to an answer takes to watch at least, in microseconds.
 const WATCHED_US: u64 = 6_000_000;
 /// The most links of a chain of causes that are told.
-const LINKS_TOLD: usize = 7;
+const LINKS_MAX: usize = 7;
 
 impl Question {
     /// Reads a block.
@@ -133,7 +133,7 @@ impl Question {
         let mut player = Player::with(session);
         let frame = player.frame();
         let session = frame.session();
-        let told = chain.links.iter().take(LINKS_TOLD).rev();
+        let told = chain.links.iter().take(LINKS_MAX).rev();
         let line = |link: &switchyard::causality::Link| {
             let event = session.trace().get(link.seq)?;
             let sentence = escaped(&wording::sentence(&frame, lang, event));

@@ -13,7 +13,7 @@ use switchyard_picture::text::Lang;
 /// What stands for a figure, a question or an exercise in the outline of a lesson.
 const PICTURE: &str = "\u{e002}";
 /// The attributes of figures that are words, and so differ between languages.
-const WORDED: [&str; 5] = ["names", "label", "labels", "x-label", "y-label"];
+const TRANSLATED: [&str; 5] = ["names", "label", "labels", "x-label", "y-label"];
 /// The greatest whole number that may stand in prose without a marker.
 const COUNT_MAX: u32 = 20;
 /// After a number these make it a quantity.
@@ -94,7 +94,7 @@ impl Parts {
         text = replace_blocks(&text, "text", |_| Ok("<pre>".to_owned()))?;
         for (name, _) in FIGURES {
             text = replace(&text, name, |element| {
-                let same: Vec<_> = element.attributes().filter(|(name, _)| !WORDED.contains(name)).collect();
+                let same: Vec<_> = element.attributes().filter(|(name, _)| !TRANSLATED.contains(name)).collect();
                 shared.push(format!("<{name} {same:?}>"));
                 figures += 1;
                 said += &format!("{}\n", element.inner);

@@ -153,7 +153,7 @@ fn parsed(figure: &str) -> Option<(&'static Name, Option<&'static Word>, &str)> 
 }
 
 /// What a figure is called; `None` for a sentence, which says itself what it means.
-pub fn figure_name(figure: &str, lang: Lang) -> Option<String> {
+pub fn metric_name(figure: &str, lang: Lang) -> Option<String> {
     let (line, stat, owner) = parsed(figure)?;
     let said = lang.pick(line.1, line.2);
     let said = match stat {
@@ -202,21 +202,21 @@ mod tests {
         let claimed = builtin::SCENARIOS.iter().filter_map(|(key, _)| builtin::scenario(key));
         let claimed: Vec<_> = claimed.flat_map(|scenario| scenario.expect.into_keys()).collect();
         for figure in FIGURES.iter().copied().chain(claimed.iter().map(String::as_str)) {
-            let named = figure_name(figure, Lang::Zh).is_some() && figure_name(figure, Lang::En).is_some();
+            let named = metric_name(figure, Lang::Zh).is_some() && metric_name(figure, Lang::En).is_some();
             assert!(named || Predicate::parse(figure).is_ok(), "{figure} has no name");
         }
     }
 
     #[test]
     fn figures_are_named_and_written_with_their_units() {
-        let name = |figure: &str| [Lang::En, Lang::Zh].map(|lang| figure_name(figure, lang).unwrap());
+        let name = |figure: &str| [Lang::En, Lang::Zh].map(|lang| metric_name(figure, lang).unwrap());
         assert_eq!(name("all.wait.mean"), ["mean wait", "平均等待时间"]);
         assert_eq!(
             name("classes.web.turnaround.p99"),
             ["web: 99th percentile of the time in the system", "web：第 99 百分位的周转时间"]
         );
         assert_eq!(name("workers.w4.utilisation"), ["w4: share of time busy", "w4：利用率"]);
-        assert_eq!(figure_name("two leaders", Lang::En), None);
+        assert_eq!(metric_name("two leaders", Lang::En), None);
         let text = |figure: &str, value| value_text(figure, value, Lang::En);
         assert_eq!(
             [text("makespan", 30.0), text("tally.moved", 240.0), text("two leaders", 0.0)],

@@ -27,7 +27,7 @@ pub fn telling(scenario: &Scenario) -> Result<Time> {
     for look in 1..LOOKS {
         let at = Time(look * step);
         world.run(at, &mut ());
-        seen.push((at, going_on(&world.view())));
+        seen.push((at, activity(&world.view())));
     }
     let most = seen.iter().map(|(_, much)| *much).max().unwrap_or_default();
     let late = seen.iter().rev().find(|(_, much)| *much * 3 >= most * 2);
@@ -35,7 +35,7 @@ pub fn telling(scenario: &Scenario) -> Result<Time> {
 }
 
 /// How much there is to see.
-fn going_on(view: &View) -> u64 {
+fn activity(view: &View) -> u64 {
     let tally = &view.tally;
     let down =
         view.metrics.availability().is_some() && view.workers.iter().any(|worker| worker.health == Health::Crashed);

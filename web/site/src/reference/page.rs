@@ -1,6 +1,6 @@
 //! A policy's page as Markdown, with a figure that the book fills in; and the table of a family.
 
-use super::figures::{bounds_text, figure_name, value_text};
+use super::figures::{bounds_text, metric_name, value_text};
 use super::lessons::Lessons;
 use super::moment::telling;
 use super::policy::Policy;
@@ -139,7 +139,7 @@ impl Page<'_> {
         ];
         let head: String = head.into_iter().chain(names).map(|name| format!("<th scope=\"col\">{name}</th>")).collect();
         let row = |claim: &Claim| {
-            let name = figure_name(&claim.name, self.lang).map(|name| escaped(&name));
+            let name = metric_name(&claim.name, self.lang).map(|name| escaped(&name));
             let name = name.unwrap_or_else(|| format!("<code>{}</code>", escaped(&claim.name)));
             let expected = bounds_text(&claim.name, claim.bounds, self.lang);
             let under = found.iter().map(|claims| {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 use switchyard::exercise::EXERCISES;
-use switchyard_picture::embed::talk::order;
+use switchyard_picture::embed::host_messages::order;
 use switchyard_picture::panel::Tab;
 use switchyard_site::learn::chapter::{FIGURE, filled};
 use switchyard_site::learn::element::replace;
@@ -118,7 +118,7 @@ fn every_order_and_every_message_is_named_with_its_fields() {
 
 #[test]
 fn views_and_bounds_are_as_the_program_has_them() {
-    let (script, talk) = (source("scripts/figure.js"), source("../web/picture/src/embed/talk.rs"));
+    let (script, talk) = (source("scripts/figure.js"), source("../web/picture/src/embed/host_messages.rs"));
     assert!(script.contains("120), 4000)") && talk.contains("const TOLD: u64 = 200;"));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");

@@ -1,6 +1,6 @@
 //! The clients' metrics and states.
 
-use super::{bigs, reach, table};
+use super::{large_metrics, reach, table};
 use crate::state::{Command, Scene};
 use crate::widgets::plot::plot;
 use switchyard::clock::SECOND;
@@ -35,7 +35,7 @@ pub(super) fn overview(scene: &Scene, figures: &ClientFigures) -> Html {
         ("wasted", Text::Wasted, format!("{} %", percent(figures.wasted))),
         ("client-p99", Text::ClientP99, seconds(figures.latency.p99)),
     ];
-    html! { <div class="duo">{ bigs(scene, shown) }{ plot(scene, requests_chart(&figures.trend, reach(scene)), None) }</div> }
+    html! { <div class="duo">{ large_metrics(scene, shown) }{ plot(scene, requests_chart(&figures.trend, reach(scene)), None) }</div> }
 }
 
 /// The amplification of each layer, where there are several.

@@ -17,17 +17,17 @@ use yew::{Html, InputEvent, TargetCast, component, html, use_memo, use_state};
 
 /// An input that makes the run like a lane, and the one that takes it back.
 #[derive(PartialEq)]
-struct Cure {
+struct Remedy {
     apply: Input,
     undo: Input,
 }
 
 /// The lanes that differ from the scenario in one policy, if the scenario itself is the first lane.
-fn cures(scenario: &Scenario) -> Vec<Cure> {
+fn remedies(scenario: &Scenario) -> Vec<Remedy> {
     let (own, lanes) = (&scenario.policies, Choice::named(scenario));
     let cure = |Choice { policies: lane, .. }: &Choice| {
         let [apply] = lane.inputs().filter(|input| own.is_changed_by(input)).collect::<Vec<_>>().try_into().ok()?;
-        Some(Cure { apply, undo: own.inputs().find(|input| lane.is_changed_by(input))? })
+        Some(Remedy { apply, undo: own.inputs().find(|input| lane.is_changed_by(input))? })
     };
     lanes.iter().filter(|_| lanes[0].policies == *own).filter_map(cure).collect()
 }
@@ -42,7 +42,7 @@ fn stall(scene: &Scene, span: Duration) -> Option<(String, Option<Command>)> {
 /// The slider and the cures.
 #[component]
 pub(super) fn Controls(scene: &Scene) -> Html {
-    let cures = use_memo(scene.frame.run, |_| cures(scene.frame.session().scenario()));
+    let remedies = use_memo(scene.frame.run, |_| remedies(scene.frame.session().scenario()));
     let millis = use_state(|| 1_000);
     let (span, setter) = (Duration::from_millis(*millis), millis.setter());
     let (Some(view), Some((label, command))) = (&scene.frame.view.metrics.resilience, stall(scene, span)) else {
@@ -51,7 +51,7 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     let oninput = move |event: InputEvent| {
         setter.set(event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(1_000))
     };
-    let switch = |cure: &Cure| {
+    let switch = |cure: &Remedy| {
         let on = !view.policies.is_changed_by(&cure.apply);
         let onclick = scene.on(Command::ApplyInput(if on { &cure.undo } else { &cure.apply }.clone()));
         html! { <button class="plain boxed" data-testid="cure" aria-pressed={on.to_string()} {onclick}>{ name_of(scene.ui.lang, &cure.apply) }</button> }
@@ -63,7 +63,7 @@ pub(super) fn Controls(scene: &Scene) -> Html {
                     aria-label={scene.translate(Text::StallLength)} aria-valuetext={length(span)} {oninput} />
                 <button class="plain boxed" data-testid="stall" aria-disabled={command.is_none().to_string()} onclick={command.map(|command| scene.on(command))}>{ label }</button>
             </p>
-            if !cures.is_empty() { <p class="row"><b>{ scene.translate(Text::TryCure) }</b>{ for cures.iter().map(switch) }</p> }
+            if !remedies.is_empty() { <p class="row"><b>{ scene.translate(Text::TryCure) }</b>{ for remedies.iter().map(switch) }</p> }
         </div>
     }
 }
@@ -75,8 +75,8 @@ pub fn headline(scene: &Scene) -> Html {
 
 #[component]
 fn Headline(scene: &Scene) -> Html {
-    let cures = use_memo(scene.frame.run, |_| cures(scene.frame.session().scenario()));
-    let (said, offer) = of_outage(scene, &cures).unwrap_or_else(|| (summary(scene), None));
+    let remedies = use_memo(scene.frame.run, |_| remedies(scene.frame.session().scenario()));
+    let (said, offer) = of_outage(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
     let play = if scene.frame.view.next == Seq(0) { Text::LeadRun } else { Text::LeadResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
         .then(|| (scene.translate(play).to_owned(), Some(Command::Play(true))));
@@ -86,9 +86,9 @@ fn Headline(scene: &Scene) -> Html {
 type Said = (String, Option<(String, Option<Command>)>);
 
 /// The story of a stall, for scenarios whose clients time out and that have cures.
-fn of_outage(scene: &Scene, cures: &[Cure]) -> Option<Said> {
+fn of_outage(scene: &Scene, remedies: &[Remedy]) -> Option<Said> {
     let (frame, view) = (&scene.frame, scene.frame.view.metrics.resilience.as_ref()?);
-    let (clients, last, _) = (view.clients.as_ref()?, cures.last()?, view.policies.client?.timeout?);
+    let (clients, last, _) = (view.clients.as_ref()?, remedies.last()?, view.policies.client?.timeout?);
     let offer = doing(frame, scene.ui.lang, last.apply.clone()).ok();
     let cure =
         offer.map(|command| (scene.fill(Text::CureWith, &[&name_of(scene.ui.lang, &last.apply)]), Some(command)));
@@ -121,12 +121,12 @@ mod tests {
     #[test]
     fn each_lane_of_the_storm_is_a_cure_that_can_be_taken_back() {
         let scenario = switchyard::builtin::scenario("retry-storm").unwrap();
-        let names: Vec<_> = cures(&scenario).iter().map(|cure| name_of(Lang::En, &cure.apply)).collect();
+        let names: Vec<_> = remedies(&scenario).iter().map(|cure| name_of(Lang::En, &cure.apply)).collect();
         assert_eq!(
             names,
             ["Full jitter", "Retry budget (Finagle)", "Circuit breaker", "Short queue", "Last in, first out"]
         );
-        for Cure { apply, undo } in cures(&scenario) {
+        for Remedy { apply, undo } in remedies(&scenario) {
             let mut policies = scenario.policies.clone();
             assert!(policies.set(&apply) && policies != scenario.policies);
             assert!(policies.set(&undo) && policies == scenario.policies);

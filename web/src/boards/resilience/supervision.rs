@@ -1,6 +1,6 @@
 //! Detection, healing, alarms and availability.
 
-use super::{bigs, reach, table};
+use super::{large_metrics, reach, table};
 use crate::state::Scene;
 use crate::widgets::plot::axis;
 use switchyard::clock::Time;
@@ -24,7 +24,7 @@ pub(super) fn detection(scene: &Scene, figures: &DetectorFigures) -> Html {
         ("false-alarms", Text::FalseAlarms, figures.false_alarms.to_string()),
         ("detector-messages", Text::DetectorMessages, decimal(figures.messages, 1)),
     ];
-    html! { <div class="duo">{ bigs(scene, shown) }{ suspicion(scene, &figures.trend) }</div> }
+    html! { <div class="duo">{ large_metrics(scene, shown) }{ suspicion(scene, &figures.trend) }</div> }
 }
 
 /// A strip for each worker: as high as the suspicion, and marked where it was given up.
@@ -99,7 +99,7 @@ pub(super) fn availability(scene: &Scene, figures: &AvailabilityFigures) -> Html
         ("mttr", Text::Mttr, seconds(figures.mttr)),
         ("rpo", Text::Rpo, seconds(figures.rpo)),
     ];
-    html! { <div class="duo">{ bigs(scene, shown) }{ options(scene, figures) }</div> }
+    html! { <div class="duo">{ large_metrics(scene, shown) }{ options(scene, figures) }</div> }
 }
 
 /// What each nine costs.

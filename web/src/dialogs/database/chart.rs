@@ -10,7 +10,7 @@ use switchyard::race::{Better, FIGURES, Unit};
 use switchyard_database::{Comparison, Row, Sweep};
 use switchyard_picture::numbers::{decimal, short};
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::measures::figure_label;
+use switchyard_picture::wording::measures::metric_label;
 use yew::{Html, classes, html};
 
 pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Comparison) -> Html {
@@ -29,7 +29,7 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Compari
         Better::More => Some(Text::DatabaseMore),
         Better::Neither => None,
     };
-    let label = figure_label(figure).filter(|label| !figure.contains(scene.translate(*label)));
+    let label = metric_label(figure).filter(|label| !figure.contains(scene.translate(*label)));
     let reserved = (sweep.is_reserved && figure == "utilisation").then_some(Text::DatabaseReserved);
     let facts = [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, way];
     let bars = known.is_some_and(|known| known.favours_undone_work());

@@ -2,7 +2,7 @@
 
 use super::{chart, clipped, runs};
 use crate::state::Scene;
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::form::chooser;
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
@@ -60,7 +60,7 @@ impl Component for Listing {
             || sweeps.values().any(|sweep| sweep.comparisons.is_empty())
             || runs.is_empty() && sweeps.is_empty();
         html! {
-            <Leaf scene={scene.clone()} title={Text::Database} name="database-sheet">
+            <Modal scene={scene.clone()} title={Text::Database} name="database-sheet">
                 <Stylesheet text={include_str!("style.css")} />
                 <p class="db-name soft">{ &*opened.name }</p>
                 if runs.is_empty() && sweeps.is_empty() {
@@ -84,7 +84,7 @@ impl Component for Listing {
                 if unlisted > 0 {
                     <p class="soft">{ scene.fill(Text::DatabaseUnlisted, &[&unlisted.to_string()]) }</p>
                 }
-            </Leaf>
+            </Modal>
         }
     }
 }

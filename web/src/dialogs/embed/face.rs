@@ -120,7 +120,7 @@ impl EmbedDialog {
                         </button>
                     }
                 }
-                if self.lies_beside() {
+                if self.is_sibling_file() {
                     <p class="bad" role="status">{ scene.fill(Text::QuoteLong, &[&self.run().len().to_string(), &share::LONGEST.to_string()]) }</p>
                     <button class="plain boxed" data-testid="save-run" onclick={link.callback(|_| Msg::SaveRun)}>
                         { scene.fill(Text::QuoteSave, &[RUN_FILE]) }

@@ -43,7 +43,7 @@ pub enum Msg {
     /// The clip is to be saved, with this ending.
     Save(&'static str),
     Cancel,
-    News(WorkerMessage),
+    FromWorker(WorkerMessage),
     /// So many frames are encoded.
     Encoded(f64),
     Ended(Result<(), String>),
@@ -95,9 +95,9 @@ impl Component for Clip {
             Msg::Save(_) if self.making.is_some() => return false,
             Msg::Save(ending) => self.problem = self.begin(cx, ending).err(),
             Msg::Cancel => self.making = None,
-            Msg::News(WorkerMessage::Written(frame)) => self.on_frame(cx, &frame),
-            Msg::News(WorkerMessage::Failed(why)) => (self.making, self.problem) = (None, Some(why)),
-            Msg::News(_) => return false,
+            Msg::FromWorker(WorkerMessage::Written(frame)) => self.on_frame(cx, &frame),
+            Msg::FromWorker(WorkerMessage::Failed(why)) => (self.making, self.problem) = (None, Some(why)),
+            Msg::FromWorker(_) => return false,
             Msg::Encoded(count) => self.making.iter_mut().for_each(|making| making.encoded = count),
             Msg::Ended(outcome) => (self.making, self.problem) = (None, outcome.err()),
         }
@@ -154,7 +154,7 @@ impl Clip {
         let name = format!("switchyard-{}-{}.{ending}", order.what, stamp(self.from).replace(':', "-"));
         let count = self.length_secs * RATE;
         let job = Job::Frames { order, moments: moments(self.from, self.to, count) };
-        let background = Some(Background::start(&job, &cx.link().callback(Msg::News))?);
+        let background = Some(Background::start(&job, &cx.link().callback(Msg::FromWorker))?);
         self.making =
             Some(ClipJob { ending, name, count, frames: Array::new(), encoded: 0.0, background, wanted: Rc::new(()) });
         Ok(())

@@ -135,7 +135,7 @@ impl Draft {
     /// The exercise, or what keeps the form from being one.
     pub fn made(&self, lang: Lang) -> Result<(Assignment, Finding), String> {
         if let Some(code) = &self.code {
-            return self.made_of(code, lang);
+            return self.assignment_of(code, lang);
         }
         let file = self.file();
         if self.is_prediction && file.choices.len() < 2 {
@@ -156,7 +156,7 @@ impl Draft {
         Ok((assignment, finding))
     }
 
-    fn made_of(&self, code: &Code, lang: Lang) -> Result<(Assignment, Finding), String> {
+    fn assignment_of(&self, code: &Code, lang: Lang) -> Result<(Assignment, Finding), String> {
         let lacking = || lang.translate(Text::MakeNeedsTest).to_owned();
         let scenario = self.run.parsed().filter(|_| !code.bounds.is_empty()).ok_or_else(lacking)?;
         let mut file = self.worded(Text::MakeUsualCode);

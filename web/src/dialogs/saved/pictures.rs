@@ -22,7 +22,7 @@ pub enum Drawn {
     /// This is the link of the run whose turn it is; none when it is gone.
     Link(Option<String>),
     /// The worker says something.
-    News(WorkerMessage),
+    FromWorker(WorkerMessage),
 }
 
 /// The pictures, as far as they are drawn.
@@ -56,17 +56,17 @@ impl Pictures {
     }
 
     /// Hears what came of drawing. True when there is something new to show.
-    pub fn hear(&mut self, what: Drawn, scene: &Scene, drawn: &Callback<Drawn>) -> bool {
+    pub fn on_drawn(&mut self, what: Drawn, scene: &Scene, drawn: &Callback<Drawn>) -> bool {
         let picture = match what {
-            Drawn::Link(Some(run)) if self.ask(&run, scene, drawn) => return false,
-            Drawn::News(WorkerMessage::Written(svg)) => Some(save::address(&svg).into()),
-            Drawn::News(WorkerMessage::Failed(_)) => {
+            Drawn::Link(Some(run)) if self.request(&run, scene, drawn) => return false,
+            Drawn::FromWorker(WorkerMessage::Written(svg)) => Some(save::address(&svg).into()),
+            Drawn::FromWorker(WorkerMessage::Failed(_)) => {
                 // A worker that failed may be gone: the next run has a new one.
                 self.background = None;
                 None
             }
             Drawn::Link(_) => None,
-            Drawn::News(_) => return false,
+            Drawn::FromWorker(_) => return false,
         };
         if let Some(id) = self.turn.take() {
             self.known.insert(id, picture);
@@ -76,7 +76,7 @@ impl Pictures {
     }
 
     /// Asks the worker for a picture. False when there is none to be had.
-    fn ask(&mut self, run: &str, scene: &Scene, drawn: &Callback<Drawn>) -> bool {
+    fn request(&mut self, run: &str, scene: &Scene, drawn: &Callback<Drawn>) -> bool {
         let dark = match scene.ui.theme {
             Theme::Auto => browser::is_dark(),
             theme => theme == Theme::Dark,
@@ -90,7 +90,7 @@ impl Pictures {
             caption: false,
             link: None,
         });
-        Background::ask_in(&mut self.background, &job, &drawn.reform(Drawn::News)).is_ok()
+        Background::ask_in(&mut self.background, &job, &drawn.reform(Drawn::FromWorker)).is_ok()
     }
 
     /// The picture of a run, or its place.

@@ -4,7 +4,7 @@ use super::choices::Choice;
 use super::parts::{Board, refused};
 use crate::address;
 use crate::background::cluster::Answer;
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use switchyard::cluster::Names;
 use switchyard_picture::share::LONGEST;
 use switchyard_picture::text::Text;
@@ -30,7 +30,7 @@ pub fn dialog(board: &Board, answer: Option<&Answer>, told: &str, request: &Call
     };
     let copied = link.clone().unwrap_or_default();
     html! {
-        <Leaf scene={board.scene.clone()} title={Text::ClusterShare} name="cluster-share">
+        <Modal scene={board.scene.clone()} title={Text::ClusterShare} name="cluster-share">
             <p>{ board.translate(Text::ClusterShareWhat) }</p>
             <label class="kube-tick">
                 <input type="checkbox" checked={is_anonymous} data-testid="cluster-anonymous" onchange={board.choose.reform(move |_| Choice::Names(other))} />
@@ -49,6 +49,6 @@ pub fn dialog(board: &Board, answer: Option<&Answer>, told: &str, request: &Call
                 <button class="plain boxed" data-testid="cluster-save" onclick={request.reform(|_| Request::Save)}>{ board.translate(Text::ClusterSave) }</button>
                 <p role="status" data-testid="cluster-shared">{ if told.is_empty() { &state } else { told } }</p>
             </footer>
-        </Leaf>
+        </Modal>
     }
 }

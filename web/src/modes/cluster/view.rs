@@ -17,7 +17,6 @@ use crate::widgets::stylesheet::Stylesheet;
 use std::collections::VecDeque;
 use switchyard::cluster::{Overview, Phrase, Refusal, Sentence};
 use switchyard_picture::text::Text;
-use wasm_bindgen_futures::JsFuture;
 use yew::{Component, Context, Html, Properties, html};
 
 /// How many answers are remembered.
@@ -35,7 +34,7 @@ pub enum Msg {
     Choose(Choice),
     Share(Request),
     Copied(bool),
-    News(WorkerMessage),
+    FromWorker(WorkerMessage),
 }
 
 enum State {
@@ -94,21 +93,21 @@ impl Component for View {
             (Msg::Share(Request::Save), _) => {
                 (self.wants_file, self.told) = (true, scene.translate(Text::ClusterWorking).to_owned())
             }
-            (Msg::Share(Request::Copy(link)), _) => match browser::copy(&link) {
-                Some(written) => cx.link().send_future(async { Msg::Copied(JsFuture::from(written).await.is_ok()) }),
-                None => cx.link().send_message(Msg::Copied(false)),
-            },
+            (Msg::Share(Request::Copy(link)), _) => {
+                let is_copied = browser::copy(&link);
+                cx.link().send_future(async { Msg::Copied(is_copied.await) });
+            }
             (Msg::Copied(is_copied), _) => {
                 self.told = scene.translate(if is_copied { Text::Copied } else { Text::QuoteNotCopied }).to_owned();
             }
-            (Msg::News(WorkerMessage::Written(text)), _) => match serde_json::from_str(&text) {
+            (Msg::FromWorker(WorkerMessage::Written(text)), _) => match serde_json::from_str(&text) {
                 Ok(answer) => self.on_answer(cx, answer),
                 Err(error) => self.state = State::Failed(error.to_string()),
             },
             // A panic is followed by the browser's own error, which says less.
-            (Msg::News(WorkerMessage::Failed(_)), State::Failed(_)) => return false,
-            (Msg::News(WorkerMessage::Failed(why)), _) => self.state = State::Failed(why),
-            (Msg::News(_), _) => return false,
+            (Msg::FromWorker(WorkerMessage::Failed(_)), State::Failed(_)) => return false,
+            (Msg::FromWorker(WorkerMessage::Failed(why)), _) => self.state = State::Failed(why),
+            (Msg::FromWorker(_), _) => return false,
         }
         self.ask_next(cx);
         true
@@ -149,7 +148,7 @@ impl Component for View {
 
 impl View {
     fn ask(&mut self, cx: &Context<Self>, question: Question, files: &[web_sys::File]) {
-        match Background::ask_about_cluster(&mut self.worker, &question, files, &cx.link().callback(Msg::News)) {
+        match Background::ask_about_cluster(&mut self.worker, &question, files, &cx.link().callback(Msg::FromWorker)) {
             Ok(()) => self.asked = Some(question),
             Err(why) => self.state = State::Failed(why),
         }

@@ -1,7 +1,7 @@
 //! The sheet on which protocols are chosen, and a rule of each can be broken.
 
 use crate::state::{Command, Scene};
-use crate::widgets::dialog::Leaf;
+use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::consensus::{BrokenRule, Consensus, ControlPolicy, MISTAKE, Plan, profile};
 use switchyard::policy::{Entry, Family as _, Value};
@@ -60,15 +60,15 @@ impl Component for Chooser {
         });
         let count = self.chosen.len();
         html! {
-            <Leaf scene={scene.clone()} title={Text::Protocols} name="protocols-sheet">
-                <Stylesheet text={super::SHEET} />
+            <Modal scene={scene.clone()} title={Text::Protocols} name="protocols-sheet">
+                <Stylesheet text={super::STYLESHEET} />
                 <p>{ scene.translate(Text::ProtocolsHint) }</p>
                 <ul class="protocol-list">{ for Consensus::TABLE.iter().filter_map(|entry| self.line(cx, entry)) }</ul>
                 <footer>
                     <button class="plain main" data-testid="run-protocols" disabled={!(1..=MOST).contains(&count)} onclick={run}>
                         { lang.count(count.max(1) as u64, Text::ProtocolsRun, Text::ProtocolsCompare) }</button>
                 </footer>
-            </Leaf>
+            </Modal>
         }
     }
 }

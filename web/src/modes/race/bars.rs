@@ -8,7 +8,7 @@ use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::gantt::{Gantt, Window, lane_count};
 use switchyard_picture::chart::line::Series;
 use switchyard_picture::chart::metrics::buckets;
-use switchyard_picture::race::LaneMoment;
+use switchyard_picture::race::LaneState;
 use yew::Html;
 
 /// The height of a row in pixels, while all rows fit.
@@ -19,11 +19,11 @@ const ROWS_MAX: [u32; 5] = [160, 112, 88, 72, 64];
 const QUEUE: f64 = 28.0;
 
 /// The bars of what runs; I/O is left to the chart of one run.
-pub(super) fn running(lane: &LaneMoment, window: Window) -> Vec<Span> {
+pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
     lane.session().spans().iter().filter(|span| span.stretch == TaskPhase::Run && window.shows(span)).copied().collect()
 }
 
-pub(super) fn chart(lane: &LaneMoment, axes: &SharedAxes) -> Html {
+pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
     let height = f64::from((lane_count(&axes.rows) * ROW).min(ROWS_MAX[axes.lanes.saturating_sub(2).min(4)]));
     let SharedAxes { window, now, deepest, .. } = *axes;
     let (spans, rows, series) = (running(lane, window), axes.rows.clone(), &lane.view.metrics.series);

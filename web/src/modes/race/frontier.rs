@@ -5,11 +5,11 @@ use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::race::{Work, frontier_without};
 use switchyard_picture::numbers::{decimal, seconds, short};
-use switchyard_picture::race::{LaneMoment, letter};
+use switchyard_picture::race::{LaneState, letter};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-const SHEET: &str = include_str!("../../boards/elastic/style.css");
+const STYLESHEET: &str = include_str!("../../boards/elastic/style.css");
 
 /// The ends of an axis: those of the values, with a margin.
 fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
@@ -20,7 +20,7 @@ fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
 }
 
 /// The verdict and its chart; `None` in a race without node pools.
-pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Work>]) -> Option<Html> {
+pub(super) fn chart(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Work>]) -> Option<Html> {
     lanes.iter().find_map(|lane| lane.view.metrics.elastic.as_ref()?.pools)?;
     let points: Vec<_> = lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();
     let is_on = frontier_without(shortfalls, &points);
@@ -51,7 +51,7 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Wo
     };
     Some(html! {
         <>
-            <Stylesheet text={SHEET} />
+            <Stylesheet text={STYLESHEET} />
             <p class="verdict" data-testid="race-verdict">
                 { for winners().map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }) }
                 { scene.translate(verdict) }

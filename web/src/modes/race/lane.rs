@@ -15,7 +15,7 @@ use switchyard::script::Role;
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
 use switchyard_picture::numbers::{decimal, stamp};
-use switchyard_picture::race::{Choice, LaneMoment, letter};
+use switchyard_picture::race::{Choice, LaneState, letter};
 use switchyard_picture::script::{halt_sentence, scripted_role};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::policy::name_of;
@@ -89,7 +89,7 @@ pub(super) fn letter_class(place: usize) -> String {
 }
 
 /// What ran when, and how many wait. A click leads to its moment.
-pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &SharedAxes) -> Html {
+pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneState, course: &SharedAxes) -> Html {
     let tally = &lane.view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
     let label = scene.fill(Text::LaneChart, &[&letter(place).to_string(), &counts[0], &counts[1], &counts[2]]);
@@ -118,20 +118,20 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &Sha
 }
 
 /// How much a lane that falls short leaves undone.
-pub(super) fn undone(scene: &Scene, place: usize, lane: &LaneMoment, work: Work) -> Html {
+pub(super) fn undone(scene: &Scene, place: usize, lane: &LaneState, work: Work) -> Html {
     let text = if lane.view.metrics.clients().is_some() { Text::LaneUndoneRequests } else { Text::LaneUndoneTasks };
     let [undone, offered] = [work.undone, work.offered].map(|count| decimal(count, 0));
     html! { <p class="racer-undone bad" data-testid={format!("undone-{place}")}>{ scene.fill(text, &[&undone, &offered]) }</p> }
 }
 
 /// The line at which a script has stopped the lane, if one has.
-pub(super) fn halted(scene: &Scene, place: usize, lane: &LaneMoment) -> Option<Html> {
+pub(super) fn halted(scene: &Scene, place: usize, lane: &LaneState) -> Option<Html> {
     let said = halt_sentence(scene.ui.lang, &lane.session())?;
     Some(html! { <p class="racer-undone bad" role="alert" data-testid={format!("halt-{place}")}>{ said }</p> })
 }
 
 /// The first difference from lane A, in words; a click leads there.
-pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneMoment]) -> Html {
+pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneState]) -> Html {
     let (Some(first), Some(lane)) = (lanes.first(), lanes.get(place)) else { return html! {} };
     if place == 0 {
         return html! { <p class="parted soft">{ scene.translate(Text::FirstLane) }</p> };
@@ -139,7 +139,7 @@ pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneMoment]) -> Html 
     let Some(parted) = lane.parted else {
         return html! { <p class="parted soft" data-testid={format!("parted-{place}")}>{ scene.translate(Text::NotParted) }</p> };
     };
-    let words = |lane: &LaneMoment, one: Move| {
+    let words = |lane: &LaneState, one: Move| {
         let text = match one.doing {
             WorkerAction::Starts => Text::MoveStarts,
             WorkerAction::Stops => Text::MoveStops,

@@ -5,7 +5,7 @@ use crate::state::Scene;
 use crate::widgets::glossary::term;
 use switchyard::race::{self, Better, Estimate, FIGURES, Unit, Work};
 use switchyard_picture::numbers::{decimal, percent, seconds, short};
-use switchyard_picture::race::{LaneMoment, letter};
+use switchyard_picture::race::{LaneState, letter};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::measures::{BATCH, DISKS, ELASTIC, MEAN, RESILIENCE, SHOWN};
 use yew::{Html, classes, html};
@@ -38,11 +38,11 @@ pub(super) struct Line {
 }
 
 /// All metrics of all lanes.
-pub(super) fn table(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Work>]) -> Vec<Line> {
+pub(super) fn table(scene: &Scene, lanes: &[LaneState], shortfalls: &[Option<Work>]) -> Vec<Line> {
     let (due, reserves) = (has_deadlines(scene), scene.frame.session().scenario().reserves_cpu());
     let line = |(key, label): (&'static str, Text)| {
         let known = FIGURES.iter().find(|figure| figure.key == key);
-        let value = |lane: &LaneMoment| match known {
+        let value = |lane: &LaneState| match known {
             Some(known) => known.of(&lane.view.metrics, &lane.view.tally),
             None => Some((lane.view.tally.waiting + lane.view.tally.submitting) as f64),
         };

@@ -122,7 +122,7 @@ impl Tests {
         }
         let (emit, source, lang) = (scene.emit.clone(), script.source().to_owned(), scene.ui.lang);
         let copy = move |_| {
-            let (is_copied, emit) = (browser::copied(&source), emit.clone());
+            let (is_copied, emit) = (browser::copy(&source), emit.clone());
             spawn_local(async move {
                 emit.emit(Command::ShowNote(lang.translate(if is_copied.await {
                     Text::QuoteCopied

@@ -17,14 +17,14 @@ pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError>
         let name = file.name();
         all.push((name, read::bytes(file).await));
     }
-    bring(lang, all).await
+    import_runs(lang, all).await
 }
 
 /// Saves the runs of files; what came of it, in words.
 ///
 /// # Errors
 /// Why none was saved.
-pub async fn bring(lang: Lang, read: Vec<(String, Result<Vec<u8>, String>)>) -> Result<String, StorageError> {
+pub async fn import_runs(lang: Lang, read: Vec<(String, Result<Vec<u8>, String>)>) -> Result<String, StorageError> {
     let (mut runs, mut said) = (Vec::new(), Vec::new());
     for (name, bytes) in read {
         let (more, problems) = match bytes {
@@ -41,7 +41,7 @@ pub async fn bring(lang: Lang, read: Vec<(String, Result<Vec<u8>, String>)>) -> 
     }
     let all = runs.len();
     if all > 0 {
-        let new = store::bring(runs).await?;
+        let new = store::import_runs(runs).await?;
         said.insert(0, lang.count(new as u64, Text::ImportedOne, Text::Imported));
         if new < all {
             said.insert(1, lang.count((all - new) as u64, Text::KnownOne, Text::Known));

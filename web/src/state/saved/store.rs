@@ -182,7 +182,7 @@ pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, Stor
 ///
 /// # Errors
 /// Why none was saved.
-pub async fn bring(runs: Vec<ImportedRun>) -> Result<usize, StorageError> {
+pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> {
     let mut known = entries().await?.entries;
     known.retain(|entry| entry.left.is_none());
     let mut fresh: Vec<(Entry, String)> = Vec::new();

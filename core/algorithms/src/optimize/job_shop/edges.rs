@@ -23,25 +23,25 @@ pub(super) fn raise_heads(by_head: &[usize], head: &Row, deadline: &Row, time: &
         }
         // The set is all that is due by then; `ends` is when those with no smaller head than the place's can be done.
         let (mut work, mut end) = (0, NEVER);
-        for (place, &operation) in by_head.iter().enumerate().rev() {
+        for (position, &operation) in by_head.iter().enumerate().rev() {
             if deadline[operation] <= due {
                 work += time[operation];
                 end = end.max(head[operation] + work);
             }
-            ends[place] = end;
+            ends[position] = end;
         }
         if end > due {
             return false;
         }
         let mut earlier = NEVER;
-        for (place, &operation) in by_head.iter().enumerate() {
+        for (position, &operation) in by_head.iter().enumerate() {
             if deadline[operation] <= due {
                 earlier = earlier.max(head[operation] + work);
                 work -= time[operation];
             } else {
                 // It cannot come before all those with no smaller head, or not before all of the set.
                 if head[operation] + time[operation] + work > due {
-                    raised[operation] = raised[operation].max(ends[place]);
+                    raised[operation] = raised[operation].max(ends[position]);
                 }
                 if earlier + time[operation] > due {
                     raised[operation] = raised[operation].max(end);

@@ -9,7 +9,7 @@ pub(super) struct Sequence<'a> {
     pub(super) shop: &'a Shop,
     pub(super) order: Vec<Vec<usize>>,
     /// The place of each operation in the order of its machine.
-    pub(super) place: Vec<usize>,
+    pub(super) position: Vec<usize>,
     /// The longest way to the start of each operation: when it starts.
     pub(super) head: Vec<i64>,
     /// The longest way from the end of each operation to the end of all.
@@ -39,7 +39,7 @@ impl<'a> Sequence<'a> {
         let mut sequence = Self {
             shop,
             order,
-            place: vec![0; operations],
+            position: vec![0; operations],
             head: vec![0; operations],
             tail: vec![0; operations],
             makespan: 0,
@@ -47,8 +47,8 @@ impl<'a> Sequence<'a> {
             waits: vec![0; operations],
         };
         for order in &sequence.order {
-            for (place, &operation) in order.iter().enumerate() {
-                sequence.place[operation] = place;
+            for (position, &operation) in order.iter().enumerate() {
+                sequence.position[operation] = position;
             }
         }
         sequence.measure();
@@ -109,9 +109,9 @@ impl<'a> Sequence<'a> {
     /// What its machine does before, if it needs one.
     #[inline]
     pub(super) fn before(&self, operation: usize) -> Option<usize> {
-        match (self.shop.time[operation], self.place[operation]) {
+        match (self.shop.time[operation], self.position[operation]) {
             (0, _) | (_, 0) => None,
-            (_, place) => Some(self.order[self.shop.machine[operation]][place - 1]),
+            (_, position) => Some(self.order[self.shop.machine[operation]][position - 1]),
         }
     }
 
@@ -120,7 +120,7 @@ impl<'a> Sequence<'a> {
     pub(super) fn after(&self, operation: usize) -> Option<usize> {
         match self.shop.time[operation] {
             0 => None,
-            _ => self.order[self.shop.machine[operation]].get(self.place[operation] + 1).copied(),
+            _ => self.order[self.shop.machine[operation]].get(self.position[operation] + 1).copied(),
         }
     }
 
@@ -132,8 +132,8 @@ impl<'a> Sequence<'a> {
             true => self.order[machine][low..=high].rotate_left(1),
             false => self.order[machine][low..=high].rotate_right(1),
         }
-        for place in low..=high {
-            self.place[self.order[machine][place]] = place;
+        for position in low..=high {
+            self.position[self.order[machine][position]] = position;
         }
     }
 

@@ -12,7 +12,7 @@ use crate::optimize::Meter;
 use switchyard_base::rng::Rng;
 
 /// So many moves without gain, and the walk starts anew.
-const PATIENCE: u32 = 5_000;
+const STAGNATION_MAX: u32 = 5_000;
 
 /// Every so many walks one starts from a schedule that has nothing to do with the best.
 const FAR_EVERY: u32 = 4;
@@ -66,10 +66,10 @@ impl<'a> Tabu<'a> {
         for _ in 0..10 + self.rng.below(20) {
             let operation = self.rng.below(self.shop.len() as u64) as usize;
             if sequence.after(operation).is_some() {
-                let (machine, place) = (self.shop.machine[operation], sequence.place[operation]);
-                sequence.shift(machine, place, place + 1);
+                let (machine, position) = (self.shop.machine[operation], sequence.position[operation]);
+                sequence.shift(machine, position, position + 1);
                 if !sequence.measure() {
-                    sequence.shift(machine, place, place + 1);
+                    sequence.shift(machine, position, position + 1);
                 }
             }
         }
@@ -87,7 +87,7 @@ impl<'a> Tabu<'a> {
                 *best = sequence.schedule();
             }
             let goes_on = meter.spend(8 * self.shop.len() as u64 + 100) && meter.steps < until;
-            if !goes_on || best_makespan <= bound || moves - lowest_at > PATIENCE {
+            if !goes_on || best_makespan <= bound || moves - lowest_at > STAGNATION_MAX {
                 return;
             }
             moves += 1;
@@ -137,10 +137,10 @@ impl<'a> Tabu<'a> {
                 several => starts[self.rng.below(several as u64) as usize],
             };
             if shop.time[operation] > 0 {
-                let (machine, place) = (shop.machine[operation], sequence.place[operation]);
-                match blocks.last_mut().filter(|last| last.0 == machine && last.2 + 1 == place) {
-                    Some(last) => last.2 = place,
-                    None => blocks.push((machine, place, place)),
+                let (machine, position) = (shop.machine[operation], sequence.position[operation]);
+                match blocks.last_mut().filter(|last| last.0 == machine && last.2 + 1 == position) {
+                    Some(last) => last.2 = position,
+                    None => blocks.push((machine, position, position)),
                 }
             }
             let end = sequence.end(Some(operation));
@@ -207,7 +207,7 @@ fn estimate(sequence: &Sequence, next: Move, segment: &mut Vec<(usize, i64)>) ->
     } else {
         segment.rotate_right(1)
     }
-    let mut end = sequence.end(low.checked_sub(1).map(|place| order[place]));
+    let mut end = sequence.end(low.checked_sub(1).map(|position| order[position]));
     for (operation, head) in segment.iter_mut() {
         *head = end.max(sequence.end(shop.previous(*operation)));
         end = *head + shop.time[*operation];

@@ -25,7 +25,7 @@ pub(super) struct Windows<'a> {
     /// What is decided to come after each operation on its machine, as a set of places in the machine's load.
     behind: Vec<u64>,
     /// The place of each operation in the load of its machine.
-    place: Vec<usize>,
+    position: Vec<usize>,
     changes: Vec<Change>,
     /// Machines that have to be looked at, each once.
     pending: Vec<usize>,
@@ -44,11 +44,11 @@ impl<'a> Windows<'a> {
         if shop.load.iter().any(|load| load.len() > ON_MACHINE_MAX) {
             return None;
         }
-        let mut place = vec![0; shop.len()];
+        let mut position = vec![0; shop.len()];
         let mut behind = vec![0; shop.len()];
         for load in &shop.load {
             for (at, &operation) in load.iter().enumerate() {
-                place[operation] = at;
+                position[operation] = at;
                 // A job that comes twice to a machine comes in its order. The load has the operations by number.
                 for (later, &other) in load.iter().enumerate().skip(at + 1) {
                     if (operation..other).all(|step| !shop.last[step]) {
@@ -57,14 +57,14 @@ impl<'a> Windows<'a> {
                 }
             }
         }
-        let (head, tail) = job_ways(shop);
+        let (head, tail) = job_heads_and_tails(shop);
         Some(Self {
             shop,
             horizon: i64::MAX / 8,
             head,
             tail,
             behind,
-            place,
+            position,
             changes: Vec::new(),
             pending: Vec::new(),
             is_pending: vec![false; shop.load.len()],
@@ -115,7 +115,7 @@ impl<'a> Windows<'a> {
 
     /// Decides that one operation comes before another on their machine; false when that contradicts the horizon.
     pub(super) fn decide(&mut self, first: usize, second: usize, meter: &mut Meter) -> bool {
-        self.put_behind(first, 1 << self.place[second]);
+        self.put_behind(first, 1 << self.position[second]);
         self.ask_for(self.shop.machine[first]);
         let fits = self.raise_head(second, self.head[first] + self.shop.time[first])
             && self.raise_tail(first, self.tail[second] + self.shop.time[second]);
@@ -134,7 +134,7 @@ impl<'a> Windows<'a> {
     /// Whether the order of two operations of one machine is decided.
     #[inline]
     pub(super) fn is_decided(&self, a: usize, b: usize) -> bool {
-        self.behind[a] >> self.place[b] & 1 == 1 || self.behind[b] >> self.place[a] & 1 == 1
+        self.behind[a] >> self.position[b] & 1 == 1 || self.behind[b] >> self.position[a] & 1 == 1
     }
 
     fn ask_for(&mut self, machine: usize) {
@@ -207,41 +207,41 @@ impl<'a> Windows<'a> {
         let (mut head, mut tail, mut time) = ([0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX]);
         let (mut deadline, mut release) = ([0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX]);
         let mut before = [0_u64; ON_MACHINE_MAX];
-        for (place, &operation) in load.iter().enumerate() {
-            (head[place], tail[place]) = (self.head[operation], self.tail[operation]);
-            time[place] = shop.time[operation];
-            (deadline[place], release[place]) = (self.horizon - tail[place], self.horizon - head[place]);
+        for (position, &operation) in load.iter().enumerate() {
+            (head[position], tail[position]) = (self.head[operation], self.tail[operation]);
+            time[position] = shop.time[operation];
+            (deadline[position], release[position]) = (self.horizon - tail[position], self.horizon - head[position]);
             let mut behind = self.behind[operation];
             while behind != 0 {
-                before[behind.trailing_zeros() as usize] |= 1 << place;
+                before[behind.trailing_zeros() as usize] |= 1 << position;
                 behind &= behind - 1;
             }
         }
         let (mut by_head, mut by_tail) = ([0; ON_MACHINE_MAX], [0; ON_MACHINE_MAX]);
         let (by_head, by_tail) = (sorted(&mut by_head, &head, load.len()), sorted(&mut by_tail, &tail, load.len()));
         let (mut raised_head, mut raised_tail) = (head, tail);
-        for (place, &operation) in load.iter().enumerate() {
-            raised_head[place] = head[place].max(way(by_head, before[place], &head, &time));
-            raised_tail[place] = tail[place].max(way(by_tail, self.behind[operation], &tail, &time));
+        for (position, &operation) in load.iter().enumerate() {
+            raised_head[position] = head[position].max(way(by_head, before[position], &head, &time));
+            raised_tail[position] = tail[position].max(way(by_tail, self.behind[operation], &tail, &time));
         }
         raise_heads(by_head, &head, &deadline, &time, &mut raised_head)
             && raise_heads(by_tail, &tail, &release, &time, &mut raised_tail)
-            && load.iter().enumerate().all(|(place, &operation)| {
-                self.raise_head(operation, raised_head[place]) && self.raise_tail(operation, raised_tail[place])
+            && load.iter().enumerate().all(|(position, &operation)| {
+                self.raise_head(operation, raised_head[position]) && self.raise_tail(operation, raised_tail[position])
             })
     }
 
     /// Decides every pair of which only one order fits.
     fn order_pairs(&mut self, load: &[usize]) -> bool {
-        for (place, &a) in load.iter().enumerate() {
-            for &b in &load[place + 1..] {
+        for (position, &a) in load.iter().enumerate() {
+            for &b in &load[position + 1..] {
                 if self.is_decided(a, b) {
                     continue;
                 }
                 match (self.room(a, b) >= 0, self.room(b, a) >= 0) {
                     (true, true) => {}
-                    (true, false) => self.put_behind(a, 1 << self.place[b]),
-                    (false, true) => self.put_behind(b, 1 << self.place[a]),
+                    (true, false) => self.put_behind(a, 1 << self.position[b]),
+                    (false, true) => self.put_behind(b, 1 << self.position[a]),
                     (false, false) => return false,
                 }
             }
@@ -252,25 +252,25 @@ impl<'a> Windows<'a> {
 
 /// The places 0 to `count` by rising key.
 fn sorted<'a>(places: &'a mut [usize; ON_MACHINE_MAX], key: &Row, count: usize) -> &'a [usize] {
-    for place in 0..count {
-        let mut at = place;
-        while at > 0 && key[places[at - 1]] > key[place] {
+    for position in 0..count {
+        let mut at = position;
+        while at > 0 && key[places[at - 1]] > key[position] {
             places[at] = places[at - 1];
             at -= 1;
         }
-        places[at] = place;
+        places[at] = position;
     }
     &places[..count]
 }
 
 /// When all of a set can be done, one after the other.
 fn way(by_head: &[usize], set: u64, head: &Row, time: &Row) -> i64 {
-    let members = by_head.iter().filter(|&&place| set >> place & 1 == 1);
-    if set == 0 { 0 } else { members.fold(0, |end: i64, &place| end.max(head[place]) + time[place]) }
+    let members = by_head.iter().filter(|&&position| set >> position & 1 == 1);
+    if set == 0 { 0 } else { members.fold(0, |end: i64, &position| end.max(head[position]) + time[position]) }
 }
 
 /// The time of each job up to each operation, and after it.
-fn job_ways(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
+fn job_heads_and_tails(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
     let (mut head, mut tail) = (vec![0; shop.len()], vec![0; shop.len()]);
     for operation in 0..shop.len() {
         head[operation] = shop.previous(operation).map_or(0, |previous| head[previous] + shop.time[previous]);
@@ -283,7 +283,7 @@ fn job_ways(shop: &Shop) -> (Vec<i64>, Vec<i64>) {
 
 /// The longest job or the most loaded machine, with what comes before and after it anyway.
 pub(super) fn trivial_bound(shop: &Shop) -> i64 {
-    let (head, tail) = job_ways(shop);
+    let (head, tail) = job_heads_and_tails(shop);
     let jobs = (0..shop.len()).map(|operation| head[operation] + shop.time[operation] + tail[operation]);
     let machines = shop.load.iter().map(|load| {
         let least = |ways: &[i64]| load.iter().map(|&operation| ways[operation]).min().unwrap_or(0);

@@ -97,8 +97,8 @@ impl Run<'_> {
 
     /// The pods that have to leave a node.
     fn movers(&self, id: NodeId) -> Vec<usize> {
-        let places = self.scheduler.cluster().pods_on(id).iter().map(|pod| self.places[pod.0 as usize]);
+        let positions = self.scheduler.cluster().pods_on(id).iter().map(|pod| self.positions[pod.0 as usize]);
         let moves = |pod: &Pod| pod.controller != Controller::Daemon && pod.phase != Phase::Terminating;
-        places.filter(|place| moves(&self.pods[*place].pod)).collect()
+        positions.filter(|place| moves(&self.pods[*place].pod)).collect()
     }
 }

@@ -89,7 +89,7 @@ impl Run<'_> {
             moves: self.moves,
             ready: self.availability.curve,
         };
-        (result, self.doubts)
+        (result, self.caveats)
     }
 
     /// Why a pod does not reach the scheduler.
@@ -113,7 +113,7 @@ impl Run<'_> {
         };
         let held = (0..self.snapshot.pods.len()).filter(|it| is_wanted(&it) && !self.snapshot.is_uncreated(pod(it)));
         all.extend(held.filter_map(|place| Some((SetbackKind::Pending, place, pod(&place).hold.clone()?))));
-        let name = |id: PodId| pod(&self.places[id.0 as usize]).name.as_str();
+        let name = |id: PodId| pod(&self.positions[id.0 as usize]).name.as_str();
         for (template, line) in self.queue.lines().filter(|(_, line)| line.iter().any(|place| is_wanted(&place))) {
             let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&line[0]), name: &name };
             let cause = obstacles.cause(&Verdict::all(&self.scheduler, *template));

@@ -19,7 +19,7 @@ struct Commits<'c> {
 }
 
 /// How many of the latest commits before a listing are held against it. Each client has at most 1 that is still open.
-const RIVALS_MAX: usize = 64;
+const RECENT_COMMITS_MAX: usize = 64;
 
 pub(super) fn check(steps: &Steps, errors: &mut Errors) {
     // A listing can show every commit that began before its own end, so that is where it takes its turn.
@@ -62,7 +62,7 @@ impl<'c> Commits<'c> {
         let supersedes = |(offset, commit): &&(i64, &Call)| {
             commit.ended < assign.invoked && Some(*offset) > listed && Some(commit.invoked) > end
         };
-        if let Some((offset, commit)) = self.acknowledged.iter().rev().take(RIVALS_MAX).find(supersedes) {
+        if let Some((offset, commit)) = self.acknowledged.iter().rev().take(RECENT_COMMITS_MAX).find(supersedes) {
             errors.note("lost-commit", &[commit, assign], || {
                 format!("{}, though {} had acknowledged the commit of {offset}", said(), source(commit))
             });

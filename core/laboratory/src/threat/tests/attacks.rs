@@ -14,18 +14,18 @@ fn breaks(threat: &Threat, seed: u64, promise: Guarantee) -> bool {
 
 fn fates(threat: &Threat) -> Vec<AttackOutcome> {
     threat.check().expect("it is valid");
-    Sim::run(threat, 1).intruder.deeds.iter().map(|deed| deed.fate).collect()
+    Sim::run(threat, 1).intruder.deeds.iter().map(|attack_step| attack_step.outcome).collect()
 }
 
 /// The built-in violates the property, keeps it with the defence on, and then the attacker's last step has this fate.
-fn duel(name: &str, promise: Guarantee, defence: Defence, fate: Option<AttackOutcome>) {
+fn duel(name: &str, promise: Guarantee, defence: Defence, outcome: Option<AttackOutcome>) {
     let (open, guarded) = (builtin(name), builtin(name).switched(defence));
     assert!(!open.has(defence));
     for seed in 0..10 {
         assert!(breaks(&open, seed, promise), "{name}, seed {seed}");
         assert!(!breaks(&guarded, seed, promise), "{name} with {defence:?}, seed {seed}");
     }
-    assert_eq!(fates(&guarded).last().copied(), fate);
+    assert_eq!(fates(&guarded).last().copied(), outcome);
 }
 
 fn refused(refusal: Refusal) -> Option<AttackOutcome> {
@@ -98,7 +98,7 @@ fn a_stolen_key_opens_no_recorded_session() {
 #[test]
 fn an_altered_command_fails_on_signatures() {
     duel("altered-command", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::NoSignature));
-    duel("altered-command", Guarantee::Authenticity, Defence::Encryption, Some(AttackOutcome::Lacking));
+    duel("altered-command", Guarantee::Authenticity, Defence::Encryption, Some(AttackOutcome::MissingInput));
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn an_attempt_needs_its_power() {
     {
         let mut threat = builtin(name);
         threat.attacker.links[0].can.retain(|can| *can != power);
-        assert_eq!(fates(&threat), [AttackOutcome::Powerless], "{name}");
+        assert_eq!(fates(&threat), [AttackOutcome::NotCapable], "{name}");
     }
 }
 

@@ -71,7 +71,7 @@ impl Line {
     }
 
     /// The position of a task.
-    pub fn place_of(&self, task: TaskId) -> Option<usize> {
+    pub fn index_of(&self, task: TaskId) -> Option<usize> {
         let is = |place: &usize| self.get(*place).is_some_and(|waiting| waiting.item.task == task);
         (self.first..self.places.len()).find(is)
     }

@@ -25,7 +25,7 @@ pub(super) struct AgingQueue {
     /// Tasks with their keys in `tree`.
     heap: Vec<(Waiting, u128)>,
     /// Invariant: the place of each key in `heap`.
-    places: BTreeMap<u128, usize>,
+    positions: BTreeMap<u128, usize>,
     pushes: u64,
 }
 
@@ -37,7 +37,7 @@ fn key(phase: u64, count: u64) -> u128 {
 impl AgingQueue {
     pub fn new(interval: Duration, step: i64) -> Self {
         let tree = SearchTree::new(key(interval.0 - 1, u64::MAX));
-        Self { interval, step, tree, heap: Vec::new(), places: BTreeMap::new(), pushes: 0 }
+        Self { interval, step, tree, heap: Vec::new(), positions: BTreeMap::new(), pushes: 0 }
     }
 
     /// By how much the number of a waiting task has fallen.
@@ -52,7 +52,7 @@ impl AgingQueue {
         let number = i128::from(item.priority) + i128::from(item.queued.0 / self.interval.0) * i128::from(self.step);
         self.tree.insert(((number, turn, item.task), key));
         let mut place = self.heap.len();
-        self.places.insert(key, place);
+        self.positions.insert(key, place);
         self.heap.push((Waiting { key: item.priority.into(), tie: turn, item }, key));
         while let Some(parent) = parent(place).filter(|parent| self.heap[place].0 > self.heap[*parent].0) {
             self.swap(place, parent);
@@ -83,14 +83,14 @@ impl AgingQueue {
         let ((number, turn, task), key) = self.tree.least()?;
         let behind = ((number + i128::from(self.step), turn, task), key);
         let (_, first) = passed.map_or(behind, |passed| passed.min(behind));
-        self.places.get(&first).copied()
+        self.positions.get(&first).copied()
     }
 
     /// Floyd's construction after a swap with the last: only the path from the gap to the root can be out of order.
     fn take(&mut self, place: usize) -> Option<Item> {
         self.swap(place, self.heap.len() - 1);
         let (taken, key) = self.heap.pop()?;
-        self.places.remove(&key);
+        self.positions.remove(&key);
         self.tree.remove(key);
         std::iter::successors(Some(place), |place| parent(*place)).for_each(|place| self.sift_down(place));
         Some(taken.item)
@@ -108,7 +108,7 @@ impl AgingQueue {
 
     fn swap(&mut self, a: usize, b: usize) {
         self.heap.swap(a, b);
-        self.places.extend([a, b].map(|place| (self.heap[place].1, place)));
+        self.positions.extend([a, b].map(|place| (self.heap[place].1, place)));
     }
 }
 

@@ -48,21 +48,21 @@ impl Outages {
             }
             (EventKind::TookOffice { .. }, Site::Control(replica)) => {
                 self.leaders.insert(replica);
-                return self.look_for_leader(event.at);
+                return self.find_leader(event.at);
             }
             (EventKind::LeftOffice { .. }, Site::Control(replica)) => {
                 self.leaders.remove(&replica);
-                return self.look_for_leader(event.at);
+                return self.find_leader(event.at);
             }
             _ => return,
         };
         self.set(Some(site), cause, event.at);
         if matches!(site, Site::Control(_)) {
-            self.look_for_leader(event.at);
+            self.find_leader(event.at);
         }
     }
 
-    fn look_for_leader(&mut self, at: Time) {
+    fn find_leader(&mut self, at: Time) {
         let is_led = self.leaders.iter().any(|replica| !self.lasting.contains_key(&Some(Site::Control(*replica))));
         self.set(None, (!is_led).then_some("no_leader"), at);
     }

@@ -81,12 +81,12 @@ impl JobLedger {
 
 impl Batch {
     pub(super) fn batch_ledger_mut(&mut self, control: ReplicaId) -> &mut BatchLedger {
-        if self.books.len() <= control.index() {
-            self.books.resize(control.index() + 1, BatchLedger::default());
+        if self.ledgers.len() <= control.index() {
+            self.ledgers.resize(control.index() + 1, BatchLedger::default());
         }
-        let books = &mut self.books[control.index()];
-        books.jobs.resize(self.jobs.len(), JobLedger::default());
-        books
+        let ledgers = &mut self.ledgers[control.index()];
+        ledgers.jobs.resize(self.jobs.len(), JobLedger::default());
+        ledgers
     }
 }
 
@@ -110,10 +110,10 @@ impl World {
         if let Some(cause) = self.batch().cancellation(task) {
             return self.reject(control, task, RejectReason::Dropped, cause, sink);
         }
-        let books = self.batch_mut().batch_ledger_mut(control);
-        let waiting = &mut books.jobs[member.job].waiting;
+        let ledgers = self.batch_mut().batch_ledger_mut(control);
+        let waiting = &mut ledgers.jobs[member.job].waiting;
         match member.is_copy {
-            true => books.copies.push(task),
+            true => ledgers.copies.push(task),
             false => waiting.insert(waiting.partition_point(|(other, _)| *other < task), (task, member.index)),
         }
         let length = waiting.len() as u32 + u32::from(member.is_copy);
@@ -128,8 +128,8 @@ impl World {
         let speed = self.controls[control.index()].dispatcher.nodes[node.index()].speed;
         let (since, batch) = (self.now, self.batch_mut());
         let end = batch.expected_end(member, speed, since);
-        let books = &mut batch.batch_ledger_mut(control).jobs[member.job];
-        books.given.push(Assignment {
+        let ledgers = &mut batch.batch_ledger_mut(control).jobs[member.job];
+        ledgers.given.push(Assignment {
             task,
             node,
             need,
@@ -139,7 +139,7 @@ impl World {
             end,
             recall: None,
         });
-        books.used = std::array::from_fn(|resource| books.used[resource] + need.amounts::<i64>()[resource]);
+        ledgers.used = std::array::from_fn(|resource| ledgers.used[resource] + need.amounts::<i64>()[resource]);
     }
 
     /// A task left its node.
@@ -147,10 +147,10 @@ impl World {
     pub(in crate::world) fn unbook_member(&mut self, control: ReplicaId, task: TaskId) {
         let Some(member) = self.batch().member(task) else { return };
         let BatchLedger { jobs, claim, .. } = self.batch_mut().batch_ledger_mut(control);
-        let books = &mut jobs[member.job];
-        if let Some(place) = books.given.iter().position(|given| given.task == task) {
-            let need: Amounts = books.given.remove(place).need.amounts();
-            books.used = std::array::from_fn(|resource| books.used[resource] - need[resource]);
+        let ledgers = &mut jobs[member.job];
+        if let Some(place) = ledgers.given.iter().position(|given| given.task == task) {
+            let need: Amounts = ledgers.given.remove(place).need.amounts();
+            ledgers.used = std::array::from_fn(|resource| ledgers.used[resource] - need[resource]);
         }
         if let Some(claim) = claim {
             claim.victims.retain(|victim| *victim != task);
@@ -162,10 +162,10 @@ impl World {
         for (task, cause) in self.batch().cancelled.clone() {
             let Some(member) = self.batch().member(task) else { continue };
             let BatchLedger { jobs, copies, .. } = self.batch_mut().batch_ledger_mut(control);
-            let books = &mut jobs[member.job];
-            books.given.iter_mut().filter(|given| given.task == task).for_each(|given| given.stop(cause));
-            let place = books.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
-            let original = place.and_then(|place| books.waiting.remove(place));
+            let ledgers = &mut jobs[member.job];
+            ledgers.given.iter_mut().filter(|given| given.task == task).for_each(|given| given.stop(cause));
+            let place = ledgers.waiting.binary_search_by_key(&task, |(task, _)| *task).ok();
+            let original = place.and_then(|place| ledgers.waiting.remove(place));
             let copy = copies.iter().position(|copy| *copy == task).map(|place| copies.remove(place));
             if original.is_some() || copy.is_some() {
                 self.reject(control, task, RejectReason::Dropped, cause, sink);
@@ -177,12 +177,12 @@ impl World {
     pub(super) fn stop_broken_gangs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         for job in 0..self.batch().jobs.len() {
             let batch = self.batch();
-            let (progress, books) = (&batch.jobs[job], &batch.books[control.index()].jobs[job]);
+            let (progress, ledgers) = (&batch.jobs[job], &batch.ledgers[control.index()].jobs[job]);
             let (stage, gang) = (progress.stage, batch.plan.stages[job][progress.stage].gang);
-            if gang == 1 || books.placed(stage).count() + progress.done >= gang {
+            if gang == 1 || ledgers.placed(stage).count() + progress.done >= gang {
                 continue;
             }
-            let members = books.placed(stage).filter(|given| given.recall.is_none()).count() as u32;
+            let members = ledgers.placed(stage).filter(|given| given.recall.is_none()).count() as u32;
             if members > 0 {
                 let stopped = JobEvent::GangStopped { job: job as u16, members };
                 let cause = self.emit_job(sink, Site::Control(control), None, stopped);
@@ -219,14 +219,14 @@ impl World {
     /// Shows the tasks of jobs that wait at the leader behind those of the central queue.
     #[inline(never)]
     pub(in crate::world) fn show_members(&self, view: &mut QueueView) {
-        let Some(books) = self.serving_batch_ledger() else { return };
-        let originals = books.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
-        let shown = originals.chain(&books.copies).take(SHOWN.saturating_sub(view.tasks.len()));
+        let Some(ledgers) = self.serving_batch_ledger() else { return };
+        let originals = ledgers.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
+        let shown = originals.chain(&ledgers.copies).take(SHOWN.saturating_sub(view.tasks.len()));
         view.tasks.extend(shown.filter_map(|task| Some(self.task_detail(*task)?.task)));
-        view.length += books.jobs.iter().map(|job| job.waiting.len()).sum::<usize>() + books.copies.len();
+        view.length += ledgers.jobs.iter().map(|job| job.waiting.len()).sum::<usize>() + ledgers.copies.len();
     }
 
     pub(super) fn serving_batch_ledger(&self) -> Option<&BatchLedger> {
-        self.batch().books.get(self.serving_control()?.index())
+        self.batch().ledgers.get(self.serving_control()?.index())
     }
 }

@@ -73,7 +73,7 @@ impl World {
     /// Notes the last checkpoint of a task that has come so far, and returns the work up to it.
     fn save(&mut self, item: &Item) -> Duration {
         let batch = self.batch_mut();
-        let Some(member) = batch.place_of(item.task).map(|place| &mut batch.members[place]) else { return item.done };
+        let Some(member) = batch.index_of(item.task).map(|place| &mut batch.members[place]) else { return item.done };
         let saved = batch.plan.stages[member.job][member.stage].saved(item.done);
         member.saved = member.saved.max(saved);
         saved

@@ -101,7 +101,7 @@ impl World {
             turnaround: progress.ended.map(|ended| ended.since(spec.arrival).as_secs_f64()),
             held: self
                 .serving_batch_ledger()
-                .and_then(|books| books.jobs.get(job))
+                .and_then(|ledgers| ledgers.jobs.get(job))
                 .map_or(0, |it| it.holds.len() as u32),
             stages: batch.plan.stages[job].iter().enumerate().map(stage).collect(),
         }

@@ -12,16 +12,16 @@ impl World {
         let (Some(batch), Some((control, dispatcher))) = (self.batch.as_deref(), self.acting()) else {
             return Vec::new();
         };
-        let Some(books) = batch.books.get(control.index()).filter(|books| !books.jobs.is_empty()) else {
+        let Some(ledgers) = batch.ledgers.get(control.index()).filter(|ledgers| !ledgers.jobs.is_empty()) else {
             return Vec::new();
         };
-        let scheduler = Scheduler::new(batch, books, dispatcher, self.now);
+        let scheduler = Scheduler::new(batch, ledgers, dispatcher, self.now);
         let mut may_reserve = batch.plan.spec.gangs == GangAdmission::Backfill;
         let view = |ask: TaskRequest| {
             let is_blocked = may_reserve && scheduler.room.count(&ask.need) < ask.count as u64;
             let reservation = is_blocked.then(|| scheduler.reserve(&[ask])).flatten().map(|room| room.at);
             may_reserve &= reservation.is_none();
-            let holds = books.jobs[ask.job].holds.clone();
+            let holds = ledgers.jobs[ask.job].holds.clone();
             GangView { job: ask.job, members: ask.count, demand: amounts(&ask.need), holds, reservation }
         };
         scheduler.asks().into_iter().take(SHOWN).map(view).collect()

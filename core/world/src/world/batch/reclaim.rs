@@ -54,7 +54,7 @@ impl Scheduler<'_> {
         for &job in &self.batch.plan.served[queue] {
             let (stage, progress) = (self.stage(job), &self.batch.jobs[job]);
             let mut running: Vec<_> =
-                self.books.jobs[job].given.iter().filter(|it| it.recall.is_none()).copied().collect();
+                self.ledgers.jobs[job].given.iter().filter(|it| it.recall.is_none()).copied().collect();
             // Two queues could take the same room from each other for ever without the clock moving.
             if running.iter().any(|given| given.since == self.now) {
                 self.wake = self.wake.min(self.now + Duration::SECOND);
@@ -81,15 +81,15 @@ impl Scheduler<'_> {
 
 impl World {
     /// Marks the victims of a claim.
-    pub(super) fn stake(&mut self, control: ReplicaId, mut claim: Claim, sink: &mut AnySink<'_>) {
+    pub(super) fn mark_victims(&mut self, control: ReplicaId, mut claim: Claim, sink: &mut AnySink<'_>) {
         let reclaimed = JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
         let cause = self.emit_job(sink, Site::Control(control), None, reclaimed);
         let batch = self.batch_mut();
         batch.counts.preempted += claim.victims.len() as u64;
         claim.victims.order_by_key(|task| *task);
-        let books = batch.batch_ledger_mut(control);
-        let given = books.jobs.iter_mut().flat_map(|job| &mut job.given);
+        let ledgers = batch.batch_ledger_mut(control);
+        let given = ledgers.jobs.iter_mut().flat_map(|job| &mut job.given);
         given.filter(|given| claim.victims.binary_search(&given.task).is_ok()).for_each(|given| given.stop(cause));
-        books.claim = Some(claim);
+        ledgers.claim = Some(claim);
     }
 }

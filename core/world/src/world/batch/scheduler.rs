@@ -28,7 +28,7 @@ const WINDOW: usize = 4_096;
 /// One look at the books.
 pub(super) struct Scheduler<'a> {
     pub batch: &'a Batch,
-    pub books: &'a BatchLedger,
+    pub ledgers: &'a BatchLedger,
     dispatcher: &'a Dispatcher,
     pub now: Time,
     /// What is free and not held for a gang.
@@ -80,16 +80,17 @@ impl Dispatcher {
 }
 
 impl<'a> Scheduler<'a> {
-    pub fn new(batch: &'a Batch, books: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
+    pub fn new(batch: &'a Batch, ledgers: &'a BatchLedger, dispatcher: &'a Dispatcher, now: Time) -> Self {
         let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
         let total = up.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|it| sum[it] + node[it]));
         let room = dispatcher.room();
         let usage = batch.plan.queues.usage(total);
-        let mut scheduler = Self { batch, books, dispatcher, now, room, usage, passing: Vec::new(), wake: Time::NEVER };
-        for (job, books) in books.jobs.iter().enumerate().filter(|(_, it)| it.given.len() + it.holds.len() > 0) {
-            scheduler.usage.add(batch.plan.queue_of[job], books.used, 1);
+        let mut scheduler =
+            Self { batch, ledgers, dispatcher, now, room, usage, passing: Vec::new(), wake: Time::NEVER };
+        for (job, ledgers) in ledgers.jobs.iter().enumerate().filter(|(_, it)| it.given.len() + it.holds.len() > 0) {
+            scheduler.usage.add(batch.plan.queue_of[job], ledgers.used, 1);
             let need = scheduler.need(job);
-            for node in &books.holds {
+            for node in &ledgers.holds {
                 scheduler.room.take(*node, &need);
             }
         }
@@ -106,15 +107,15 @@ impl<'a> Scheduler<'a> {
 
     /// `None` for a job that has nothing to start.
     pub fn ask(&self, job: usize) -> Option<TaskRequest> {
-        let (books, progress) = (&self.books.jobs[job], &self.batch.jobs[job]);
-        books.waiting.front()?;
+        let (ledgers, progress) = (&self.ledgers.jobs[job], &self.batch.jobs[job]);
+        ledgers.waiting.front()?;
         let missing = self.stage(job).gang.saturating_sub(progress.done);
-        let count = match if missing > 1 { books.placed(progress.stage).count() } else { missing } {
+        let count = match if missing > 1 { ledgers.placed(progress.stage).count() } else { missing } {
             placed if placed >= missing => 1,
             0 => missing,
             _ => return None, // a broken gang, whose members are on their way back
         };
-        (books.waiting.len() >= count).then(|| TaskRequest { job, count, need: self.need(job) })
+        (ledgers.waiting.len() >= count).then(|| TaskRequest { job, count, need: self.need(job) })
     }
 
     /// What jobs ask for and their queues may hold, in the order in which they are served. A job that waits for its queue to
@@ -131,14 +132,14 @@ impl<'a> Scheduler<'a> {
             }
         }
         if self.batch.plan.spec.gangs == GangAdmission::OneByOne {
-            asks.order_by_key(|ask| self.books.jobs[ask.job].holds.len());
+            asks.order_by_key(|ask| self.ledgers.jobs[ask.job].holds.len());
         }
         asks
     }
 
     fn next(&mut self) -> Option<Step> {
         let (spec, asks) = (&self.batch.plan.spec, self.asks());
-        if let Some(claim) = &self.books.claim {
+        if let Some(claim) = &self.ledgers.claim {
             let own = asks.iter().find(|ask| ask.job == claim.job);
             if let Some(places) = own.and_then(|ask| self.choose(*ask, None, false)) {
                 return Some(Step::Place(claim.job, places));
@@ -147,7 +148,7 @@ impl<'a> Scheduler<'a> {
                 claim.nodes.iter().for_each(|node| self.room.0[node.index()] = None);
             }
         }
-        let may_claim = spec.reclaim && self.books.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
+        let may_claim = spec.reclaim && self.ledgers.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
         let (mut blocked, mut reservation, mut claimed) = (Vec::new(), None, Vec::new());
         // Jobs that are alike are many, and each count goes over all nodes.
         let mut counted: Option<(Resources, u64)> = None;
@@ -181,7 +182,7 @@ impl<'a> Scheduler<'a> {
                 _ => {}
             }
         }
-        self.books.copies.first()?;
+        self.ledgers.copies.first()?;
         self.place_copy(reservation.or_else(|| self.reserve(&blocked)).as_ref())
     }
 
@@ -193,7 +194,7 @@ impl<'a> Scheduler<'a> {
     /// Room for the first of these that will ever have some.
     pub fn reserve(&self, blocked: &[TaskRequest]) -> Option<Reservation> {
         blocked.iter().find_map(|ask| {
-            let given = self.books.jobs.iter().flat_map(|job| &job.given);
+            let given = self.ledgers.jobs.iter().flat_map(|job| &job.given);
             let ending = given.map(|given| (given.end.max(self.now), given.node, given.need)).collect();
             Reservation::new(self.room.clone(), ending, ask.need, ask.count as u64)
         })
@@ -225,17 +226,17 @@ impl<'a> Scheduler<'a> {
         mut reservation: Option<Reservation>,
         may_pass: bool,
     ) -> Option<Vec<(TaskId, NodeId)>> {
-        let (stage, books, need) = (self.stage(ask.job), &self.books.jobs[ask.job], &ask.need);
+        let (stage, ledgers, need) = (self.stage(ask.job), &self.ledgers.jobs[ask.job], &ask.need);
         let local = |(task, index): (TaskId, usize), room: &FreeCapacity, reservation: Option<&Reservation>| {
             self.node_for((task, need), &mut stage.holders(index).iter().copied(), room, reservation)
         };
         if ask.count == 1 && !stage.holders(0).is_empty() {
             let found =
                 |waiting: &(TaskId, usize)| Some((waiting.0, local(*waiting, &self.room, reservation.as_ref())?));
-            if let Some(place) = books.waiting.iter().take(WINDOW).find_map(found) {
+            if let Some(place) = ledgers.waiting.iter().take(WINDOW).find_map(found) {
                 return Some(vec![place]);
             }
-            let until = books.passing.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
+            let until = ledgers.passing.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
             if may_pass && self.now < until {
                 self.passing.push(ask.job);
                 self.wake = self.wake.min(until);
@@ -243,7 +244,7 @@ impl<'a> Scheduler<'a> {
             }
         }
         let (mut room, mut places) = (self.room.clone(), Vec::new());
-        for &(task, index) in books.waiting.iter().take(ask.count) {
+        for &(task, index) in ledgers.waiting.iter().take(ask.count) {
             let anywhere = || self.node_for((task, need), &mut room.nodes(), &room, reservation.as_ref());
             let node = local((task, index), &room, reservation.as_ref()).or_else(anywhere)?;
             room.take(node, need);
@@ -257,21 +258,21 @@ impl<'a> Scheduler<'a> {
 
     /// A gang that is placed one by one holds one more place, or starts on those that it has.
     fn hold(&self, ask: TaskRequest) -> Option<Step> {
-        let books = &self.books.jobs[ask.job];
-        if books.holds.len() < ask.count {
+        let ledgers = &self.ledgers.jobs[ask.job];
+        if ledgers.holds.len() < ask.count {
             return Some(Step::Hold(ask, self.room.widest(&mut self.room.nodes(), &ask.need)?));
         }
-        Some(Step::Place(ask.job, books.waiting.iter().map(|(task, _)| *task).zip(books.holds.clone()).collect()))
+        Some(Step::Place(ask.job, ledgers.waiting.iter().map(|(task, _)| *task).zip(ledgers.holds.clone()).collect()))
     }
 
     /// A copy goes to a node that is not slow and does not have its original.
     fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
-        self.books.copies.iter().filter_map(|copy| self.batch.member(*copy)).find_map(|copy| {
+        self.ledgers.copies.iter().filter_map(|copy| self.batch.member(*copy)).find_map(|copy| {
             let need = self.need(copy.job);
             let is_original =
                 |task| self.batch.member(task).is_some_and(|it| (it.stage, it.index) == (copy.stage, copy.index));
             let taken =
-                self.books.jobs[copy.job].given.iter().find(|given| is_original(given.task)).map(|given| given.node);
+                self.ledgers.jobs[copy.job].given.iter().find(|given| is_original(given.task)).map(|given| given.node);
             let is_fit = |node: &NodeId| Some(*node) != taken && self.batch.slow.get(node.index()) != Some(&true);
             let holders = self.stage(copy.job).holders(copy.index);
             let on = |among: &mut dyn Iterator<Item = NodeId>| {
@@ -287,19 +288,19 @@ impl<'a> Scheduler<'a> {
 impl World {
     pub(super) fn scheduler(&self, control: ReplicaId) -> Scheduler<'_> {
         let batch = self.batch();
-        Scheduler::new(batch, &batch.books[control.index()], &self.controls[control.index()].dispatcher, self.now)
+        Scheduler::new(batch, &batch.ledgers[control.index()], &self.controls[control.index()].dispatcher, self.now)
     }
 
     /// Why no job can start, in a cluster where nothing runs; `None` when one could.
     pub(in crate::world) fn gang_obstacle(&self) -> Option<Cause> {
         let (control, dispatcher) = self.acting()?;
-        let books = self.batch().books.get(control.index()).filter(|books| !books.jobs.is_empty())?;
-        let scheduler = Scheduler::new(self.batch(), books, dispatcher, self.now);
-        let is_asked = (0..books.jobs.len()).any(|job| scheduler.ask(job).is_some());
+        let ledgers = self.batch().ledgers.get(control.index()).filter(|ledgers| !ledgers.jobs.is_empty())?;
+        let scheduler = Scheduler::new(self.batch(), ledgers, dispatcher, self.now);
+        let is_asked = (0..ledgers.jobs.len()).any(|job| scheduler.ask(job).is_some());
         let is_short = |ask: &TaskRequest| {
-            scheduler.room.count(&ask.need) < ask.count.saturating_sub(books.jobs[ask.job].holds.len()) as u64
+            scheduler.room.count(&ask.need) < ask.count.saturating_sub(ledgers.jobs[ask.job].holds.len()) as u64
         };
-        let holders = books.jobs.iter().filter(|job| !job.holds.is_empty()).count();
+        let holders = ledgers.jobs.iter().filter(|job| !job.holds.is_empty()).count();
         let is_stuck = is_asked
             && dispatcher.central.is_empty()
             && dispatcher.nodes.iter().all(|node| node.active == 0)
@@ -323,21 +324,21 @@ impl World {
             let mut scheduler = self.scheduler(control);
             let step = scheduler.next();
             let Scheduler { passing, wake: again, .. } = scheduler;
-            let (now, books) = (self.now, self.batch_mut().batch_ledger_mut(control));
+            let (now, ledgers) = (self.now, self.batch_mut().batch_ledger_mut(control));
             for job in passing {
-                books.jobs[job].passing.get_or_insert(now);
+                ledgers.jobs[job].passing.get_or_insert(now);
             }
-            books.claim.take_if(|claim| claim.victims.is_empty());
+            ledgers.claim.take_if(|claim| claim.victims.is_empty());
             match step {
                 Some(Step::Place(job, places)) => self.place_members(control, job, &places, sink),
                 Some(Step::Hold(ask, node)) => {
-                    let holds = &mut books.jobs[ask.job].holds;
+                    let holds = &mut ledgers.jobs[ask.job].holds;
                     holds.push(node);
                     let (job, held, needed) = (ask.job as u16, holds.len() as u32, ask.count as u32);
                     self.emit_job(sink, Site::Control(control), None, JobEvent::GangHolding { job, held, needed });
                 }
                 Some(Step::Reclaim(claim)) => {
-                    self.stake(control, claim, sink);
+                    self.mark_victims(control, claim, sink);
                     wake = wake.min(self.send_recalls(control, sink));
                 }
                 None => {
@@ -360,9 +361,9 @@ impl World {
         let mut room = self.controls[control.index()].dispatcher.room();
         let scheduler = self.scheduler(control);
         let asks: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.ask(job)).collect();
-        for (books, ask) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(asks) {
-            books.holds.truncate(ask.filter(|ask| ask.count > 1).map_or(0, |ask| ask.count));
-            books.holds.retain(|node| ask.is_some_and(|ask| room.take(*node, &ask.need)));
+        for (ledgers, ask) in self.batch_mut().batch_ledger_mut(control).jobs.iter_mut().zip(asks) {
+            ledgers.holds.truncate(ask.filter(|ask| ask.count > 1).map_or(0, |ask| ask.count));
+            ledgers.holds.retain(|node| ask.is_some_and(|ask| room.take(*node, &ask.need)));
         }
     }
 
@@ -374,13 +375,13 @@ impl World {
             let is_local =
                 batch.member(task).is_some_and(|it| batch.plan.stages[job][it.stage].holders(it.index).contains(&node));
             let BatchLedger { jobs, copies, claim } = batch.batch_ledger_mut(control);
-            let books = &mut jobs[job];
-            match books.waiting.binary_search_by_key(&task, |(task, _)| *task) {
-                Ok(place) => drop(books.waiting.remove(place)),
+            let ledgers = &mut jobs[job];
+            match ledgers.waiting.binary_search_by_key(&task, |(task, _)| *task) {
+                Ok(place) => drop(ledgers.waiting.remove(place)),
                 Err(_) => copies.retain(|copy| *copy != task),
             }
-            books.holds.clear();
-            books.passing.take_if(|_| is_local || books.waiting.is_empty());
+            ledgers.holds.clear();
+            ledgers.passing.take_if(|_| is_local || ledgers.waiting.is_empty());
             claim.take_if(|claim| claim.job == job);
             let Some(item) = self.item(control, task).map(|item| self.resumed(item)) else { continue };
             if sink.on {

@@ -34,11 +34,11 @@ impl World {
         let processors: f64 = in_service().map(|worker| f64::from(worker.own.capacity.cpu) / 1_000.0).sum();
         let batch = self.batch_mut();
         batch.slow = slow;
-        let books = batch.batch_ledger_mut(control);
+        let ledgers = batch.batch_ledger_mut(control);
         let mut copies =
-            books.copies.len() + books.jobs.iter().flat_map(|job| &job.given).filter(|it| it.is_copy).count();
+            ledgers.copies.len() + ledgers.jobs.iter().flat_map(|job| &job.given).filter(|it| it.is_copy).count();
         // Which nodes are slow has changed for the copies that wait.
-        let waits = !books.copies.is_empty();
+        let waits = !ledgers.copies.is_empty();
         self.controls[control.index()].dispatcher.undecided |= waits;
         let most = ((processors * late.copies) as usize).max(1);
         let mut scheduler = self.scheduler(control);
@@ -59,13 +59,14 @@ impl World {
     /// At most so many tasks of a job that are to be copied, with their progress. Takes room for them.
     fn slow_tasks(&self, scheduler: &mut Scheduler, job: usize, most: usize) -> Vec<(Member, f64)> {
         let (batch, need) = (scheduler.batch, scheduler.need(job));
-        let (books, progress, late) = (&scheduler.books.jobs[job], &batch.jobs[job], batch.plan.spec.late);
-        let is_due = most > 0 && books.waiting.is_empty() && !books.given.is_empty() && scheduler.stage(job).gang == 1;
+        let (ledgers, progress, late) = (&scheduler.ledgers.jobs[job], &batch.jobs[job], batch.plan.spec.late);
+        let is_due =
+            most > 0 && ledgers.waiting.is_empty() && !ledgers.given.is_empty() && scheduler.stage(job).gang == 1;
         if !is_due || progress.slots.is_empty() || scheduler.room.count(&need) == 0 {
             return Vec::new();
         }
         let (mut members, mut running) = (Vec::new(), Vec::new());
-        for given in books.placed(progress.stage).filter(|given| given.recall.is_none() && given.since < self.now) {
+        for given in ledgers.placed(progress.stage).filter(|given| given.recall.is_none() && given.since < self.now) {
             let (Some(member), Some(task)) = (batch.member(given.task), self.tasks.get(given.task)) else { continue };
             // A task on a node that has crashed shows no progress.
             let worker = &self.workers[given.node.index()];

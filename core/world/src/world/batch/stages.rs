@@ -86,7 +86,7 @@ impl World {
         };
         let Some(member) = self.batch().member(task) else { return };
         let Some(known) = self.tasks.get(task) else { return };
-        let (work, took) = (known.work, self.now.since(known.given_at));
+        let (work, took) = (known.work, self.now.since(known.dispatched_at));
         let batch = self.batch_mut();
         if batch.cancellation(task).is_some() {
             batch.cancelled.retain(|(cancelled, _)| *cancelled != task);

@@ -25,7 +25,7 @@ use switchyard_consensus::{REPLICAS_MAX, REPLIES, ReplicaSet, SessionId, Stamp};
 use switchyard_trace::trace::{AnySink, Site};
 
 /// How long the gateway waits for an answer.
-const PATIENCE: Duration = Duration::from_millis(400);
+const TIMEOUT: Duration = Duration::from_millis(400);
 
 /// The most commands that are open at once, and the most serials from a session's oldest open command to its newest.
 pub(in crate::world) const WINDOW: usize = REPLIES;
@@ -141,14 +141,14 @@ impl Gateway {
         self.asks.len() < WINDOW && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
     }
 
-    fn hear(&mut self, from: ReplicaId, now: Time) {
+    fn on_message_from(&mut self, from: ReplicaId, now: Time) {
         self.heard[from.index()] = now;
         self.mute = self.mute.without(from);
     }
 
-    /// Whom to ask after a control node that had [`PATIENCE`] to answer.
+    /// Whom to ask after a control node that had [`TIMEOUT`] to answer.
     fn after(&mut self, asked: ReplicaId, now: Time, nodes: u8) -> ReplicaId {
-        if self.heard[asked.index()] + PATIENCE < now {
+        if self.heard[asked.index()] + TIMEOUT < now {
             self.mute = self.mute.with(asked);
         }
         let next = |step| ReplicaId((asked.0 + step) % nodes);
@@ -252,7 +252,7 @@ impl World {
             }
             stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
-        ask.timer = self.pending.set(self.now + PATIENCE, Rank::Timer, Timer::Patience(number.0, number.1));
+        ask.timer = self.pending.set(self.now + TIMEOUT, Rank::Timer, Timer::GatewayTimeout(number.0, number.1));
         ask.asked = leader;
         let command = ask.command;
         self.send(Site::Gateway, Site::Control(leader), Body::Ask { command, stamp }, cause, sink);
@@ -260,7 +260,7 @@ impl World {
 
     /// No answer for a while: the next control node is asked, unless another one is believed to lead by now.
     #[inline(never)]
-    pub(in crate::world) fn on_patience(&mut self, number: Number, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_gateway_timeout(&mut self, number: Number, sink: &mut AnySink<'_>) {
         let nodes = self.controls.len() as u8;
         let Some(plane) = &mut self.plane else { return };
         let Some(ask) = plane.gateway.asks.get_mut(number) else { return };
@@ -284,7 +284,7 @@ impl World {
     ) {
         let Some(plane) = &mut self.plane else { return };
         let gateway = &mut plane.gateway;
-        gateway.hear(from, self.now);
+        gateway.on_message_from(from, self.now);
         match *body {
             Body::Recorded { command: Command::Write { sent, letter: None } } => {
                 let way = self.network.mean_latency + self.distance(Site::Control(from), Site::Gateway, || None);

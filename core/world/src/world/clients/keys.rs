@@ -25,12 +25,12 @@ pub(in crate::world) enum TaskKey {
 pub(in crate::world) struct KeyNames {
     names: Vec<Arc<str>>,
     /// Invariant: `places[names[i]]` is i.
-    places: BTreeMap<Arc<str>, u32>,
+    positions: BTreeMap<Arc<str>, u32>,
 }
 
 impl KeyNames {
     pub fn find(&self, name: &str) -> Option<TaskKey> {
-        self.places.get(name).copied().map(TaskKey::Named)
+        self.positions.get(name).copied().map(TaskKey::Named)
     }
 
     pub fn intern(&mut self, name: &str) -> TaskKey {
@@ -39,7 +39,7 @@ impl KeyNames {
         }
         let (name, place): (Arc<str>, _) = (name.into(), self.names.len() as u32);
         self.names.push(name.clone());
-        self.places.insert(name, place);
+        self.positions.insert(name, place);
         TaskKey::Named(place)
     }
 }

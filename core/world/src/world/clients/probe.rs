@@ -155,7 +155,7 @@ impl World {
     pub(in crate::world) fn note_fault(&mut self, leader: ReplicaId) {
         let (fault, site, led) = (self.now, Site::Control(leader), Term(self.current_term(leader)));
         let is_cut = self.network.cuts().iter().any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
-        let is_down = !self.controls[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_well());
+        let is_down = !self.controls[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_healthy());
         if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
             probe.failover = Some(((leader, led), Failover { fault, ..Failover::default() }));
         }
@@ -202,7 +202,7 @@ mod tests {
             probe.on_answer(at(sent + 1_000), Duration::ZERO, at(answered + 1_000));
         }
         assert_eq!((probe.outages.longest.0, probe.outages.total.0), (480_000, 480_000));
-        let going_on = probe.figures(at(2_220), Time::NEVER, false);
-        assert!(going_on.unavailable && going_on.longest_outage == 1.0);
+        let activity = probe.figures(at(2_220), Time::NEVER, false);
+        assert!(activity.unavailable && activity.longest_outage == 1.0);
     }
 }

@@ -51,7 +51,7 @@ pub(in crate::world) struct Task {
     /// What it adds to the backlog of the node it is given to.
     pub given: Duration,
     /// When the dispatcher gave it to that node, or found it there; before that, when it was recorded.
-    pub given_at: Time,
+    pub dispatched_at: Time,
     /// What the central queue's discipline remembers of it.
     pub mark: i64,
     /// What it had not spent of its slice when it was last stopped, for the central queue's discipline.
@@ -282,7 +282,7 @@ impl World {
             predicted: None,
             forecast: false,
             given: Duration::ZERO,
-            given_at: arrival,
+            dispatched_at: arrival,
             mark: 0,
             unspent: Duration::ZERO,
             io_until: Time::ZERO,

@@ -21,7 +21,7 @@ impl World {
     /// A node is declared dead: looks at what stays bound to it when the next of that has to go, from a time on.
     pub(in crate::world) fn expect_evictions(&mut self, control: ReplicaId, node: NodeId, from: Time) {
         let now = self.now;
-        let since = *self.services.given_up.entry(node).or_insert(now);
+        let since = *self.services.declared_dead_at.entry(node).or_insert(now);
         let held = self.controls[control.index()].ledger.containers().iter();
         let held = held.filter(|(_, record)| record.holds() == Some(node));
         let due = held.filter_map(|(_, record)| self.leaves_at(record.service, since)).filter(|due| *due >= from).min();
@@ -40,14 +40,14 @@ impl World {
 
     /// The node is there again: what is bound to it goes on.
     pub(in crate::world) fn forget_evictions(&mut self, node: NodeId) {
-        self.services.given_up.remove(&node);
+        self.services.declared_dead_at.remove(&node);
     }
 
     /// Some containers have been bound to a lost node for long enough.
     #[inline(never)]
     pub(in crate::world) fn on_evict(&mut self, control: ReplicaId, node: NodeId, sink: &mut AnySink<'_>) {
         let leads = self.plane.is_none() || self.controls[control.index()].serving;
-        let Some(&since) = self.services.given_up.get(&node).filter(|_| leads) else { return };
+        let Some(&since) = self.services.declared_dead_at.get(&node).filter(|_| leads) else { return };
         if !self.controls[control.index()].ledger.node(node).down {
             return;
         }

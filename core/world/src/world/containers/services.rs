@@ -129,7 +129,7 @@ pub(in crate::world) struct Services {
     pub displaced: u64,
     pub evicted: u64,
     /// When each node was declared dead.
-    pub given_up: BTreeMap<NodeId, Time>,
+    pub declared_dead_at: BTreeMap<NodeId, Time>,
     /// The nodes that each daemon goes to by their names, labels and taints, among the first so many.
     pub daemons: BTreeMap<ServiceId, Vec<NodeId>>,
     sorted: usize,

@@ -116,11 +116,11 @@ impl World {
                     probe.costs.commands += 1;
                 }
                 // Where a disk lied, a task may be recorded anew whose first record is lost: it is told once.
-                if matches!(command, Command::Submit { .. }) && plane.books.knows(command) {
+                if matches!(command, Command::Submit { .. }) && plane.ledgers.knows(command) {
                     outcome = Outcome::Ignored;
                 }
-                if !plane.books.repeats(command) {
-                    plane.books.record(stamp, index, command);
+                if !plane.ledgers.repeats(command) {
+                    plane.ledgers.record(stamp, index, command);
                 }
             }
             cause = reason.proposal_contexts.cause.or(cause);
@@ -152,7 +152,7 @@ impl World {
     /// Something is to be recorded: it waits until everything of this instant has happened.
     #[inline(never)]
     pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, proposal_contexts: ProposalContext) {
-        let reason = Reason { proposal_contexts, compared: self.put_candidates_aside(), attempt: self.attempt.take() };
+        let reason = Reason { proposal_contexts, compared: self.take_candidates(), attempt: self.attempt.take() };
         let node = &mut self.controls[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);
@@ -163,7 +163,7 @@ impl World {
 
     /// Takes what the last decision compared, to keep it until its command is recorded.
     #[inline]
-    fn put_candidates_aside(&mut self) -> Vec<Candidate> {
+    fn take_candidates(&mut self) -> Vec<Candidate> {
         match &mut self.plane {
             Some(plane) if !self.why.is_empty() => {
                 std::mem::replace(&mut self.why, plane.spare_lists.pop().unwrap_or_default())
@@ -203,7 +203,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_offer(&mut self, control: ReplicaId) {
         let node = &mut self.controls[control.index()];
-        let well = node.replica.as_ref().is_some_and(|replica| replica.is_well());
+        let well = node.replica.as_ref().is_some_and(|replica| replica.is_healthy());
         node.dispatcher.undecided |= node.serving && well;
     }
 

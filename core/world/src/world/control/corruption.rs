@@ -94,7 +94,7 @@ impl World {
     }
 
     /// `None` in a scenario without `disks`.
-    pub(in crate::world) fn disk_figures(&self) -> Option<DiskFigures> {
+    pub(in crate::world) fn disk_metrics(&self) -> Option<DiskFigures> {
         let plane = self.plane.as_ref().filter(|plane| plane.disks.is_some())?;
         let replicas = self.controls.iter().filter_map(|node| node.replica.as_ref());
         let down = replicas.filter(|replica| replica.halted).count() as u64;

@@ -46,7 +46,7 @@ pub(in crate::world) struct Plane {
     /// The ledger before the first entry.
     pub initial: Arc<Ledger>,
     /// The ledger that is furthest on: with every entry that was applied anywhere.
-    pub books: Ledger,
+    pub ledgers: Ledger,
     /// The last of these entries.
     pub observed: Index,
     /// Why entries were proposed, for when they are recorded, whichever node records them. By index and term.
@@ -86,7 +86,7 @@ impl World {
             disk_counts: DiskFigures::default(),
             seed,
             membership: Membership { voters, ..Membership::default() },
-            books: (*initial).clone(),
+            ledgers: (*initial).clone(),
             initial,
             observed: Index::ZERO,
             reasons: AscendingMap::default(),

@@ -48,7 +48,7 @@ pub(in crate::world) enum DeferredInput {
 impl Replica {
     /// True when it can handle something.
     pub fn is_ready(&self) -> bool {
-        self.is_well() && self.held.len() < BEHIND
+        self.is_healthy() && self.held.len() < BEHIND
     }
 
     /// True when the timer in this place is still this one.
@@ -57,7 +57,7 @@ impl Replica {
     }
 
     /// What was set anew while it waited costs no time.
-    fn skip_moot_timers(&mut self) {
+    fn skip_stale_timers(&mut self) {
         while let Some(&DeferredInput::Timer { place, id }) = self.inbox.front()
             && !self.is_set(place, id)
         {
@@ -92,7 +92,7 @@ impl World {
             return self.read(control, mail, sink);
         }
         replica.inbox.push_back(mail);
-        self.attend(control);
+        self.process_inbox(control);
     }
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
@@ -155,32 +155,32 @@ impl World {
             let Some(mail) = replica.inbox.pop_front_if(|_| ready) else { break };
             self.read(control, mail, sink);
         }
-        self.attend(control);
+        self.process_inbox(control);
     }
 
     /// A slow node will be done with the next thing after its delay, unless it is at something already.
-    fn attend(&mut self, control: ReplicaId) {
+    fn process_inbox(&mut self, control: ReplicaId) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
-        replica.skip_moot_timers();
+        replica.skip_stale_timers();
         let idle = replica.busy_until == TimerId::NONE && !replica.inbox.is_empty();
         if idle && replica.is_ready() && !replica.delay.is_zero() {
-            replica.busy_until = self.pending.set(self.now + replica.delay, Rank::Timer, Timer::Attend(control));
+            replica.busy_until = self.pending.set(self.now + replica.delay, Rank::Timer, Timer::InboxDone(control));
         }
     }
 
     /// A slow node is done with what it was at, and goes on to the next.
     #[inline(never)]
-    pub(in crate::world) fn on_attended(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_inbox_done(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         replica.busy_until = TimerId::NONE;
         if !replica.is_ready() {
             return; // whatever makes it ready lets it read on
         }
-        replica.skip_moot_timers();
+        replica.skip_stale_timers();
         if let Some(mail) = replica.inbox.pop_front() {
             self.read(control, mail, sink);
         }
-        self.attend(control);
+        self.process_inbox(control);
     }
 
     /// A control node takes another time over everything that it handles.
@@ -203,7 +203,7 @@ impl World {
         }
         if !replica.delay.is_zero() {
             replica.inbox.push_back(DeferredInput::Timer { place, id: set.id });
-            return self.attend(control);
+            return self.process_inbox(control);
         }
         if !ready {
             set.overdue = true;

@@ -6,12 +6,12 @@
 //! order that is not done, under the same attempt number; a worker that has it already ignores it. So whatever the leader
 //! before had decided and not said is said now, and nothing is given out twice.
 //!
-//! A primary that only lacked its lease for a while is no new leader: see `lapse`.
+//! A primary that only lacked its lease for a while is no new leader: see `not_serving`.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::TaskStatus;
 use crate::world::World;
-use crate::world::control::lapse::Lapse;
+use crate::world::control::not_serving::NotServing;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::Body;
 use crate::world::scheduler::dispatch::Dispatcher;
@@ -78,8 +78,8 @@ impl World {
         let Some(replica) = &mut node.replica else { return };
         if node.serving && !replica.leads_in(replica.leadership) {
             self.step_down(control, cause, sink);
-        } else if replica.lapse.is_some() && !replica.is_primary(control) {
-            replica.lapse = None;
+        } else if replica.not_serving.is_some() && !replica.is_primary(control) {
+            replica.not_serving = None;
         }
     }
 
@@ -98,8 +98,8 @@ impl World {
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
         let is_lapse = has_leases && replica.is_primary(control);
-        let (choices, term) = (Lapse::choices(&node.ledger), replica.leadership);
-        replica.lapse = is_lapse.then(|| Box::new(Lapse { dispatcher, choices, term, since: self.now }));
+        let (choices, term) = (NotServing::choices(&node.ledger), replica.leadership);
+        replica.not_serving = is_lapse.then(|| Box::new(NotServing { dispatcher, choices, term, since: self.now }));
         replica.drafts.remove_while(|_| true);
         replica.given = replica.next_draft;
         self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term: term.0 });
@@ -144,7 +144,7 @@ impl World {
         self.repeat_orders(control, cause, sink);
         for node in (0..self.workers.len() as u16).map(NodeId) {
             if self.controls[control.index()].ledger.node(node).serves() {
-                self.recall_strays(control, node, cause, sink);
+                self.recall_orphans(control, node, cause, sink);
             }
         }
     }
@@ -162,7 +162,7 @@ impl World {
                 self.controls[control.index()].dispatcher.join(node, worker, &record, self.now);
             }
         }
-        self.controls[control.index()].end_lapse(self.now);
+        self.controls[control.index()].resume_serving(self.now);
         for node in (0..self.workers.len() as u16).map(NodeId) {
             self.watch(control, node);
         }
@@ -267,7 +267,7 @@ impl World {
         let node = &mut self.controls[control.index()];
         if !node.serving {
             if let (Site::Worker(worker), Body::Heartbeat { .. }) = (from, body) {
-                node.hear_in_lapse(worker, self.now);
+                node.on_heartbeat_while_not_serving(worker, self.now);
             }
             let Some(process) = node.replica.as_ref().and_then(|replica| replica.process.as_ref()) else { return };
             let Status { role, leader, .. } = process.status();
@@ -285,12 +285,12 @@ impl World {
         match (from, *body) {
             (Site::Gateway, Body::Ask { command, stamp }) => self.on_ask(control, command, stamp, cause, sink),
             (Site::Worker(node), Body::Heartbeat { sent }) => {
-                self.on_sign_of_life(control, node, Some(sent), cause, sink);
+                self.on_heard_from(control, node, Some(sent), cause, sink);
                 let answer = Body::Announce { term: self.serving_term(control), is_renewal: false };
                 self.send(Site::Control(control), from, answer, cause, sink);
             }
             (Site::Worker(node), Body::Hello { boot }) => {
-                self.on_sign_of_life(control, node, None, cause, sink);
+                self.on_heard_from(control, node, None, cause, sink);
                 self.record_or_ack(control, Command::Join { node, boot }, ProposalContext::of(cause), sink);
             }
             (Site::Worker(node), Body::Report { task, attempt, corrupted }) => {

@@ -111,7 +111,7 @@ impl World {
     pub(in crate::world) fn on_operator(&mut self, sink: &mut AnySink<'_>) {
         let Some((goal, way)) = self.plane.as_ref().and_then(|plane| plane.goal) else { return };
         let leader = self.leader().filter(|leader| self.controls[leader.index()].serving);
-        let well = |replica: &&Replica| replica.is_well();
+        let well = |replica: &&Replica| replica.is_healthy();
         let replica = leader.and_then(|leader| self.controls[leader.index()].replica.as_deref()).filter(well);
         let members = replica.and_then(|replica| replica.process.as_ref()).map(|process| process.view().membership);
         if let (Some(leader), Some(members)) = (leader, members) {

@@ -8,7 +8,7 @@ use crate::ledger::{Command, Ledger};
 use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::DeferredInput;
-use crate::world::control::lapse::Lapse;
+use crate::world::control::not_serving::NotServing;
 use crate::world::control::repair::Repairing;
 use crate::world::scheduler::dispatch::Dispatcher;
 use std::collections::VecDeque;
@@ -63,7 +63,7 @@ pub(in crate::world) struct Replica {
     /// The term in which it serves, or did last.
     pub leadership: Term,
     /// There while it is the primary and does not serve.
-    pub lapse: Option<Box<Lapse>>,
+    pub not_serving: Option<Box<NotServing>>,
     /// What its dispatcher and its clients want recorded, and the log has not taken yet, in order.
     pub drafts: AscendingMap<RequestId, Draft>,
     /// The number of the next draft, and of the first that was not yet given to the protocol.
@@ -140,7 +140,7 @@ impl ControlNode {
             rng,
             timeouts: 0,
             leadership: Term(0),
-            lapse: None,
+            not_serving: None,
             drafts: AscendingMap::default(),
             next_draft: 1,
             given: 1,
@@ -167,7 +167,7 @@ impl ControlNode {
 
 impl Replica {
     /// True when it does something.
-    pub fn is_well(&self) -> bool {
+    pub fn is_healthy(&self) -> bool {
         self.process.is_some() && !self.paused
     }
 

@@ -46,7 +46,7 @@ impl World {
     /// The ledger that readers see: the only one, or the one that is furthest on.
     #[inline]
     pub(in crate::world) fn ledger(&self) -> &Ledger {
-        self.plane.as_ref().map_or(&self.controls[0].ledger, |plane| &plane.books)
+        self.plane.as_ref().map_or(&self.controls[0].ledger, |plane| &plane.ledgers)
     }
 
     /// The dispatcher that readers see.
@@ -98,7 +98,7 @@ impl World {
             Command::Submit { task, .. } => {
                 self.counts.recorded += 1;
                 if let Some(task) = self.plane.as_ref().and_then(|_| self.tasks.get_mut(task)) {
-                    task.given_at = self.now;
+                    task.dispatched_at = self.now;
                 }
                 self.emit_routine(sink, site, cause, EventKind::TaskSubmitted { task })
             }
@@ -252,9 +252,9 @@ impl World {
             Body::State { container, attempt, state } => {
                 self.on_state(control, node, (container, attempt, state), cause, sink);
             }
-            Body::Heartbeat { sent } => self.on_sign_of_life(control, node, Some(sent), cause, sink),
+            Body::Heartbeat { sent } => self.on_heard_from(control, node, Some(sent), cause, sink),
             Body::Hello { boot } => {
-                self.on_sign_of_life(control, node, None, cause, sink);
+                self.on_heard_from(control, node, None, cause, sink);
                 self.propose(control, Command::Join { node, boot }, proposal_contexts, sink);
             }
             _ => {}

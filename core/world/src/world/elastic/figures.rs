@@ -21,11 +21,11 @@ pub(super) fn trend(until: Time) -> Trend {
 impl World {
     pub(super) fn sample(&mut self) {
         let state = self.elastic();
-        let wanted: f64 = state.scalers.iter().map(|scaler| f64::from(self.replicas_of(scaler))).sum();
+        let target_replicas: f64 = state.scalers.iter().map(|scaler| f64::from(self.replicas_of(scaler))).sum();
         let ready: usize = state.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
         let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
         let data = state.store.as_ref().map(Store::view).unwrap_or_default();
-        let values = [wanted, ready as f64, nodes as f64, self.bill().total, data.moved, data.pending.into()];
+        let values = [target_replicas, ready as f64, nodes as f64, self.bill().total, data.moved, data.pending.into()];
         let Trend { width, lines } = &mut state!(self).trend;
         if lines[0].len() as u64 == 2 * SAMPLES {
             width.0 *= 2;

@@ -79,7 +79,7 @@ impl World {
     }
 
     /// What the first scripted autoscaler was shown last.
-    pub(in crate::world) fn scripted_metrics(&self) -> Option<Datum> {
+    pub(in crate::world) fn script_metrics(&self) -> Option<Datum> {
         let scaler = self.resilience.as_ref()?.elastic.as_ref()?.scalers.first()?;
         scaler.script.as_ref()?.metrics.as_ref().map(Metrics::record)
     }
@@ -91,8 +91,9 @@ impl World {
         self.after(spec.every, Timer::ScaleService(place));
         let containers = self.ledger().containers();
         let record = containers.services()[service.index()];
-        let wanted = containers.iter().filter(|(_, record)| record.service == service && record.stop.is_none());
-        let unready = wanted.filter(|(_, record)| !record.is_ready()).count();
+        let target_replicas =
+            containers.iter().filter(|(_, record)| record.service == service && record.stop.is_none());
+        let unready = target_replicas.filter(|(_, record)| !record.is_ready()).count();
         let may_act = self.serving_control().is_some() && self.services.has_orders_left() && record.replicas > 0;
         let scaler = &mut state!(self).scalers[usize::from(place)];
         let from = record.replicas;

@@ -66,7 +66,7 @@ impl World {
 
     pub(super) fn rebalance(&mut self, sink: &mut AnySink<'_>) {
         self.after(ROUND, Timer::Rebalance);
-        store!(self).make_room(&self.workers);
+        store!(self).add_new_workers(&self.workers);
         let Some(control) = self.serving_control() else { return };
         if !std::mem::take(&mut store!(self).missed).is_empty() {
             self.controls[control.index()].dispatcher.may_have_capacity();
@@ -108,7 +108,7 @@ impl World {
         store.transfers.iter_mut().for_each(|transfers| transfers.todo.clear());
         let mut copies = 0;
         for shard in 0..store.spec.shards {
-            for node in store.wanted(shard) {
+            for node in store.target_replicas(shard) {
                 let is_coming = store.transfers[node.index()].receives.is_some_and(|transfer| transfer.shard == shard);
                 if !is_coming && !store.has(node, shard) {
                     store.transfers[node.index()].todo.push_back(shard);
@@ -137,9 +137,9 @@ impl World {
             let is_spare = holders.iter().all(|holder| store.has(*holder, shard))
                 && !reads.contains(&(shard, node))
                 && !store.transfers.iter().any(|it| it.receives.is_some_and(|it| (it.shard, it.from) == (shard, node)));
-            if store.wanted(shard).contains(&node) {
+            if store.target_replicas(shard).contains(&node) {
                 self.propose_holder(control, (shard, node), store.plan, sink);
-            } else if is_spare && self.workers[node.index()].is_well() {
+            } else if is_spare && self.workers[node.index()].is_healthy() {
                 store!(self).drop_copy(node, shard);
                 continue;
             }
@@ -155,10 +155,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let (wanted, ledger) = (self.store().wanted(shard), &self.controls[control.index()].ledger);
-        let unwanted = ledger.shards().holders(shard).iter().copied().filter(|holder| !wanted.contains(holder));
+        let (target_replicas, ledger) = (self.store().target_replicas(shard), &self.controls[control.index()].ledger);
+        let unwanted =
+            ledger.shards().holders(shard).iter().copied().filter(|holder| !target_replicas.contains(holder));
         let from = unwanted.min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
-        if let Some(from) = from.filter(|_| wanted.contains(&to)) {
+        if let Some(from) = from.filter(|_| target_replicas.contains(&to)) {
             let change = ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to.index()].boot };
             self.propose(control, Command::Container(change), ProposalContext::of(cause), sink);
         }
@@ -179,7 +180,7 @@ impl World {
     }
 
     fn is_connected(&self, from: NodeId, to: NodeId) -> bool {
-        [from, to].iter().all(|node| self.workers[node.index()].is_well())
+        [from, to].iter().all(|node| self.workers[node.index()].is_healthy())
             && !self.network.is_dead(Site::Worker(from), Site::Worker(to))
     }
 
@@ -188,7 +189,7 @@ impl World {
         for to in nodes.clone() {
             let mut passed = 0;
             while passed < LOOKAHEAD
-                && self.workers[to.index()].is_well()
+                && self.workers[to.index()].is_healthy()
                 && self.store().transfers[to.index()].receives.is_none()
                 && let Some(shard) = store!(self).transfers[to.index()].todo.pop_front()
             {
@@ -198,13 +199,13 @@ impl World {
                 }
             }
         }
-        nodes.for_each(|node| self.feel_transfers(node));
+        nodes.for_each(|node| self.apply_transfer_load(node));
     }
 
     /// False when the shard has no source that is free.
     fn start_transfer(&mut self, shard: u32, to: NodeId, sink: &mut AnySink<'_>) -> bool {
         let store = self.store();
-        if store.has(to, shard) || !store.wanted(shard).contains(&to) {
+        if store.has(to, shard) || !store.target_replicas(shard).contains(&to) {
             return true;
         }
         if store.lost.contains(shard) {
@@ -259,9 +260,9 @@ impl World {
     }
 
     /// Gives a node the speed that its transfers leave it. A speed that an input or a restart has set since is its new own.
-    fn feel_transfers(&mut self, node: NodeId) {
+    fn apply_transfer_load(&mut self, node: NodeId) {
         let (worker, store) = (&self.workers[node.index()], store!(self));
-        if !worker.is_well() {
+        if !worker.is_healthy() {
             return;
         }
         let transfers = &mut store.transfers[node.index()];

@@ -113,7 +113,7 @@ impl World {
                 member.pool == place
                     && is_open
                     && !self.has_containers(member.node)
-                    && !self.has_given(control, member.node)
+                    && !self.has_dispatched(control, member.node)
             };
             self.pack(pool, self.starting(place) + self.pool_members().filter(is_spare).count(), &mut pending);
         }

@@ -17,7 +17,7 @@ use switchyard_scenario::{Input, NodeScaling};
 use switchyard_trace::trace::{Adjustment, AnySink, Retirement};
 
 /// A drain that leaves containers or shards for so long is given up.
-const PATIENCE: Duration = Duration::from_secs(600);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
 /// The most nodes for which one look runs the scheduler.
 const TRIALS: usize = 30;
 
@@ -39,7 +39,7 @@ impl World {
             let may_leave = self.may_leave(&[member], leaving.len());
             let mut fits_elsewhere = || {
                 trials += 1;
-                trials <= TRIALS && self.homeless(control, &[&leaving[..], &[member.node]].concat()).is_empty()
+                trials <= TRIALS && self.unplaced_services(control, &[&leaving[..], &[member.node]].concat()).is_empty()
             };
             let is_movable = || may_leave && (!self.has_containers(member.node) || fits_elsewhere());
             let goes = rule.look(&mut member.unneeded, (self.now, last_add), utilisation, is_movable);
@@ -75,10 +75,10 @@ impl World {
             demand: self.setup.services[service.index()].demand,
             count: 1,
         };
-        let homeless: Vec<_> = self.homeless(control, &nodes).into_iter().map(pending).collect();
+        let unplaced_services: Vec<_> = self.unplaced_services(control, &nodes).into_iter().map(pending).collect();
         for (place, pool) in pools.iter().enumerate() {
-            let packing = self.pack(pool, self.pool_headroom(place).min(1), &mut homeless.clone());
-            if packing.nodes() == 1 && packing.pods() == homeless.len() as u64 && price(pool) < best.1 {
+            let packing = self.pack(pool, self.pool_headroom(place).min(1), &mut unplaced_services.clone());
+            if packing.nodes() == 1 && packing.pods() == unplaced_services.len() as u64 && price(pool) < best.1 {
                 best = (Some(place), price(pool));
             }
         }
@@ -114,7 +114,7 @@ impl World {
         self.movable_on(node).next().is_some()
     }
 
-    pub(super) fn has_given(&self, control: ReplicaId, node: NodeId) -> bool {
+    pub(super) fn has_dispatched(&self, control: ReplicaId, node: NodeId) -> bool {
         self.controls[control.index()].dispatcher.nodes.get(node.index()).is_some_and(|state| state.active > 0)
     }
 
@@ -164,9 +164,9 @@ impl World {
                 continue;
             }
             let is_cleared = self.ledger().node(node).cordoned && !self.has_containers(node) && !self.has_shards(node);
-            if is_cleared && !self.has_given(control, node) {
+            if is_cleared && !self.has_dispatched(control, node) {
                 self.remove_member(node, sink);
-            } else if !is_cleared && reason != Retirement::SpotNotice && self.now.since(since) >= PATIENCE {
+            } else if !is_cleared && reason != Retirement::SpotNotice && self.now.since(since) >= DRAIN_TIMEOUT {
                 let member = self.pool_member(node);
                 (member.retiring, member.unneeded) = Default::default();
                 let cause = self.decided(sink, cause, Adjustment::NodeKept { node });

@@ -96,7 +96,7 @@ impl Store {
     }
 
     /// The nodes that are to hold a shard.
-    pub fn wanted(&self, shard: u32) -> Vec<NodeId> {
+    pub fn target_replicas(&self, shard: u32) -> Vec<NodeId> {
         self.layout.holders(shard, self.spec.replicas.into())
     }
 
@@ -106,7 +106,7 @@ impl Store {
     }
 
     /// Takes note of the workers that are new.
-    pub fn make_room(&mut self, workers: &[Worker]) {
+    pub fn add_new_workers(&mut self, workers: &[Worker]) {
         for (node, worker) in (0..).map(NodeId).zip(workers).skip(self.held.len()) {
             if let Some(zone) = self.spec.spread_by.as_ref().and_then(|label| worker.marks.labels.get(label)) {
                 self.layout.set_zone(node, zone);
@@ -140,15 +140,15 @@ impl World {
             readers: spec.read_by.iter().filter_map(|class| self.class(class)).collect(),
             spec,
         };
-        store.make_room(&self.workers);
+        store.add_new_workers(&self.workers);
         let mut slots = Vec::new();
         for shard in 0..store.spec.shards {
-            for node in store.wanted(shard) {
+            for node in store.target_replicas(shard) {
                 store.add_copy(node, shard);
                 slots.push(node);
             }
         }
-        self.controls[0].ledger.found_shards(store.spec.replicas.into(), slots);
+        self.controls[0].ledger.init_shards(store.spec.replicas.into(), slots);
         self.due(Time::ZERO, Timer::Rebalance);
         store
     }
@@ -160,7 +160,7 @@ impl World {
     }
 
     /// The nodes that the ledger names for the shard that a task reads.
-    pub(in crate::world) fn shard_holders(&self, task: TaskId) -> Option<&[NodeId]> {
+    pub(in crate::world) fn shard_replicas(&self, task: TaskId) -> Option<&[NodeId]> {
         let shard = self.is_elastic().then(|| self.shard_read_by(task))??;
         Some(self.ledger().shards().holders(shard))
     }
@@ -175,7 +175,7 @@ impl World {
     }
 
     /// The nodes to which a dispatcher may send a task that reads a shard.
-    pub(in crate::world) fn holders_to_ask(&self, control: ReplicaId, task: TaskId) -> Option<Vec<NodeId>> {
+    pub(in crate::world) fn readable_replicas(&self, control: ReplicaId, task: TaskId) -> Option<Vec<NodeId>> {
         let (shard, store) =
             self.is_elastic().then(|| self.shard_read_by(task).zip(self.elastic().store.as_ref()))??;
         let holders = self.controls[control.index()].ledger.shards().holders(shard);
@@ -204,7 +204,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_holder_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(store) = &mut state!(self).store else { return };
-        store.make_room(&self.workers);
+        store.add_new_workers(&self.workers);
         let mut shards = 0;
         if !self.workers[node.index()].is_reachable() {
             for shard in store.held[node.index()].clone().iter() {

@@ -26,13 +26,13 @@ impl World {
                 health(name, |replica| replica.is_up() || replica.repairing.is_some(), "is down already")
             }
             Input::Restart(name) => health(name, |replica| !replica.is_up(), "is not down"),
-            Input::Pause(name) => health(name, Replica::is_well, "is down or paused already"),
+            Input::Pause(name) => health(name, Replica::is_healthy, "is down or paused already"),
             Input::Resume(name) => health(name, |replica| replica.paused, "is not paused"),
             Input::Slow(slow) => {
                 let health = health(&slow.node, Replica::is_up, "is down")?;
                 Some(health.and_then(|()| self.check_delay(slow)))
             }
-            Input::Timeout(name) => must(health(name, Replica::is_well, "is down or paused"), name),
+            Input::Timeout(name) => must(health(name, Replica::is_healthy, "is down or paused"), name),
             Input::Transfer(name) => {
                 let target = self.control(name);
                 Some(match (target, self.leader()) {
@@ -93,7 +93,7 @@ impl World {
                 true
             }
             Input::Heal(_) => {
-                self.housekeeping -= self.network.heal();
+                self.periodic_timers -= self.network.heal();
                 self.emit(sink, Site::Gateway, None, EventKind::NetworkHealed);
                 true
             }
@@ -137,7 +137,7 @@ impl World {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let lost = replica.unsynced();
         let timers = std::mem::take(&mut replica.timers);
-        (replica.process, replica.lapse) = (None, None);
+        (replica.process, replica.not_serving) = (None, None);
         let forgotten = replica.disk.crash();
         if let Some(plane) = &mut self.plane {
             plane.checker.crashed(control);

@@ -23,7 +23,7 @@ impl World {
             None => Err(format!("there is no control node {name:?}")),
         };
         let well = |name: &str| match self.control(name).and_then(|id| self.controls[id.index()].replica.as_ref()) {
-            Some(replica) if replica.is_well() => Ok(()),
+            Some(replica) if replica.is_healthy() => Ok(()),
             Some(_) => Err(format!("{name} is down or paused")),
             None => known(name),
         };
@@ -60,7 +60,7 @@ impl World {
                 Some(replicated())
             }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
-                Some(match self.is_on_its_way(Seq(*message)) {
+                Some(match self.is_in_flight(Seq(*message)) {
                     true => Ok(()),
                     false => Err(format!("no message that was sent as #{message} is on its way")),
                 })

@@ -285,7 +285,7 @@ impl World {
         let worker = &mut self.workers[node.index()];
         let speed = Speed(((f64::from(worker.nominal.0) * factor + 0.5) as u32).max(1));
         worker.speed = speed;
-        if worker.is_well() {
+        if worker.is_healthy() {
             self.go_on(node);
         }
         self.emit(sink, Site::Worker(node), None, EventKind::NodeSlowed { node, speed: speed.0 });

@@ -10,9 +10,9 @@
 use crate::world::control::host::Message;
 use crate::world::control::inbox::DeferredInput;
 use crate::world::control::repair::Repair;
-use crate::world::network::link::{InFlight, WAY};
+use crate::world::network::link::{InFlight, LINK_MESSAGES_MAX};
+use crate::world::network::link_table::LinkKey;
 use crate::world::network::slots::{Slots, VacantSlot};
-use crate::world::network::ways::LinkKey;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -50,8 +50,8 @@ impl Content {
 pub(in crate::world) struct Packet {
     pub from: ReplicaId,
     pub to: ReplicaId,
-    /// Its way, as [`super::link::Network::way`] numbers it.
-    way: u32,
+    /// Its link, as [`super::link::Network::link_index`] numbers it.
+    link_index: u32,
     pub content: Content,
     pub kind: MessageKind,
     /// The event that sent it.
@@ -83,7 +83,7 @@ impl Packets {
 
 /// What the network will do to a packet.
 struct Route {
-    way: u32,
+    link_index: u32,
     due: Time,
     lost: Option<DropReason>,
     /// When a duplicate is due.
@@ -112,18 +112,18 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(Route { way, due, lost, twin }) = self.route(from, to) else { return };
+        let Some(Route { link_index, due, lost, twin }) = self.route(from, to) else { return };
         let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
         let sent_as = self.emit_routine(sink, Site::Control(from), cause, kind);
-        if self.network.link(way).crowd >= WAY {
+        if self.network.link(link_index).in_flight_count >= LINK_MESSAGES_MAX {
             let (message, reason) = (sent_as.unwrap_or_default(), DropReason::Full);
             self.emit(sink, Site::Control(from), sent_as, EventKind::MessageDropped { message, what, reason });
             return;
         }
         // A duplicate is put on its way first.
         let (sent, first) = (self.now, twin.unwrap_or(due));
-        let Some(vacancy) = self.expect_packet(way, first) else { return };
-        let slot = vacancy.fill(Packet { from, to, way, content, kind: what, sent_as, sent, due: first, lost });
+        let Some(vacancy) = self.expect_packet(link_index, first) else { return };
+        let slot = vacancy.fill(Packet { from, to, link_index, content, kind: what, sent_as, sent, due: first, lost });
         if twin.is_some() {
             self.repeat_packet(slot, due);
         }
@@ -132,17 +132,17 @@ impl World {
     #[cold]
     fn repeat_packet(&mut self, slot: u32, due: Time) {
         if let Some(packet) = self.plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
-            && let Some(vacancy) = self.expect_packet(packet.way, due)
+            && let Some(vacancy) = self.expect_packet(packet.link_index, due)
         {
             vacancy.fill(Packet { due, ..packet });
         }
     }
 
-    /// Counts one more packet on `way`, schedules its arrival, and returns the slot for it.
+    /// Counts one more packet on `link_index`, schedules its arrival, and returns the slot for it.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn expect_packet(&mut self, way: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
+    fn expect_packet(&mut self, link_index: u32, due: Time) -> Option<VacantSlot<'_, Packet>> {
         let slots = &mut self.plane.as_mut()?.packets.slots;
-        self.network.link(way).crowd += 1;
+        self.network.link(link_index).in_flight_count += 1;
         let vacancy = slots.vacancy();
         self.pending.push_in(Lane::Transit, due, Timer::Packet(vacancy.slot));
         Some(vacancy)
@@ -167,8 +167,8 @@ impl World {
         }
         let mut lost = self.network.loses(rng).then_some(DropReason::Lost);
         let mut twin = None;
-        let way = self.network.way(ends);
-        let link = self.network.link(way);
+        let link_index = self.network.link_index(ends);
+        let link = self.network.link(link_index);
         if let Some(impaired) = &link.impaired {
             lost = lost.or((rng.unit() < impaired.loss).then_some(DropReason::Lost));
             let on_time = due;
@@ -183,11 +183,11 @@ impl World {
             (due, twin) = (due.max(link.due), None);
             link.due = due;
         }
-        Some(Route { way, due, lost: link.is_cut.then_some(DropReason::Cut).or(lost), twin })
+        Some(Route { link_index, due, lost: link.is_cut.then_some(DropReason::Cut).or(lost), twin })
     }
 
     /// Whether a message of any kind that was sent as this event is on its way.
-    pub(in crate::world) fn is_on_its_way(&self, sent_as: Seq) -> bool {
+    pub(in crate::world) fn is_in_flight(&self, sent_as: Seq) -> bool {
         let packets = self.plane.as_ref().map(|plane| &plane.packets);
         let sent = |flight: &InFlight| flight.envelope.cause == Some(sent_as) && !flight.waiting;
         packets.is_some_and(|it| it.iter().any(|packet| packet.sent_as == Some(sent_as)))
@@ -216,7 +216,7 @@ impl World {
 
     /// Whether a node would take this in: one under repair hears nothing of the protocol.
     #[inline]
-    pub(in crate::world) fn hears(&self, control: ReplicaId, content: &Content) -> bool {
+    pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &Content) -> bool {
         let replica = self.controls[control.index()].replica.as_ref();
         replica.is_some_and(|it| it.is_up() || (it.repairing.is_some() && matches!(content, Content::Repair(_))))
     }
@@ -224,18 +224,18 @@ impl World {
     /// A packet is due.
     #[inline(never)]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(Packet { from, to, way, content, kind: what, sent_as, lost, .. }) =
+        let Some(Packet { from, to, link_index, content, kind: what, sent_as, lost, .. }) =
             self.plane.as_mut().and_then(|plane| plane.packets.slots.remove(slot))
         else {
             return;
         };
         let (site, message) = (Site::Control(to), sent_as.unwrap_or_default());
-        let link = self.network.link(way);
-        link.crowd -= 1;
+        let link = self.network.link(link_index);
+        link.in_flight_count -= 1;
         let reason = match () {
             () if lost.is_some() => lost,
             () if link.is_cut => Some(DropReason::Cut),
-            () if !self.hears(to, &content) => Some(DropReason::ReceiverDown),
+            () if !self.accepts(to, &content) => Some(DropReason::ReceiverDown),
             () if self.is_full(site) => Some(DropReason::Full),
             () => None,
         };

@@ -3,9 +3,9 @@
 //! Between two sites messages keep their order, as on a connection. How they travel is told in `stream`; control nodes tell
 //! each other datagrams, which `datagram` has.
 
+use crate::world::network::link_table::{DirectedLinks, LinkKey};
 use crate::world::network::message::Body;
 use crate::world::network::slots::{Slots, VacantSlot};
-use crate::world::network::ways::{DirectedLinks, LinkKey};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::Sampler;
 use switchyard_base::ids::Seq;
@@ -19,7 +19,7 @@ pub const LATENCY: Duration = Duration::from_millis(1);
 /// The most messages on one way, from one site to another. What comes beyond that and is said again anyway (heartbeats, what
 /// waits for an answer, datagrams of control nodes) is lost at once; of everything else there is no more than there
 /// are tasks. The gateway's ways hold more while they deliver.
-pub(in crate::world) const WAY: u32 = 1_024;
+pub(in crate::world) const LINK_MESSAGES_MAX: u32 = 1_024;
 
 /// A message with its addresses and the event that led to it.
 #[derive(Clone, Copy, Debug)]
@@ -35,8 +35,8 @@ pub(in crate::world) struct Envelope {
 pub(in crate::world) struct InFlight {
     /// Its cause is the event that sent it.
     pub envelope: Envelope,
-    /// Its way, as [`Network::way`] numbers it.
-    pub way: u32,
+    /// Its link, as [`Network::link_index`] numbers it.
+    pub link_index: u32,
     pub sent: Time,
     pub due: Time,
     pub transit: Duration,
@@ -58,7 +58,7 @@ pub(in crate::world) struct Link {
     /// When the last message arrives: on a connection, none sent later arrives earlier.
     pub due: Time,
     /// How many are on their way.
-    pub crowd: u32,
+    pub in_flight_count: u32,
     /// What [`Network::is_cut`], [`Network::is_dead`] and [`Network::impairment`] say of it, kept here since every message asks.
     pub is_cut: bool,
     pub is_dead: bool,
@@ -90,12 +90,12 @@ pub(in crate::world) struct Network {
     /// In the order in which they were first used.
     links: Vec<Link>,
     /// The places of `links`.
-    ways: DirectedLinks,
+    indices: DirectedLinks,
     /// Ways that are cut, from one site to another. Invariant: ascending.
     cuts: Vec<(Site, Site)>,
     impaired: Vec<Impaired>,
     /// After this moment a dead link stays dead; [`Time::NEVER`] where that is not known.
-    pub mended_until: Time,
+    pub repairs_end: Time,
 }
 
 impl Network {
@@ -113,10 +113,10 @@ impl Network {
             impairment_rng: Rng::stream(seed, "impaired"),
             in_flight: Slots::EMPTY,
             links: Vec::new(),
-            ways: DirectedLinks::new(),
+            indices: DirectedLinks::new(),
             cuts: Vec::new(),
             impaired: Vec::new(),
-            mended_until: Time::NEVER,
+            repairs_end: Time::NEVER,
         })
     }
 
@@ -134,14 +134,14 @@ impl Network {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn flight(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
         let flight = self.in_flight.get(slot)?;
-        let link = &mut self.links[flight.way as usize];
+        let link = &mut self.links[flight.link_index as usize];
         Some((flight, link))
     }
 
-    /// The slot for one more message on `way`.
+    /// The slot for one more message on `link_index`.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn vacancy(&mut self, way: u32) -> VacantSlot<'_, InFlight> {
-        self.link(way).crowd += 1;
+    pub fn vacancy(&mut self, link_index: u32) -> VacantSlot<'_, InFlight> {
+        self.link(link_index).in_flight_count += 1;
         self.in_flight.vacancy()
     }
 
@@ -149,7 +149,7 @@ impl Network {
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn take(&mut self, slot: u32) {
         if let Some(flight) = self.in_flight.remove(slot) {
-            self.link(flight.way).crowd -= 1;
+            self.link(flight.link_index).in_flight_count -= 1;
         }
     }
 
@@ -172,27 +172,30 @@ impl Network {
 
     /// Nothing is the matter on this way, and nothing is on it.
     fn is_open(&self, from: Site, to: Site) -> bool {
-        let idle = self.ways.get(LinkKey::of(from, to)).is_none_or(|way| self.links[way as usize].crowd == 0);
+        let idle = self
+            .indices
+            .get(LinkKey::of(from, to))
+            .is_none_or(|link_index| self.links[link_index as usize].in_flight_count == 0);
         idle && !self.is_cut(from, to) && self.impairment(from, to).is_none()
     }
 
     /// The number of the way between these ends.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn way(&mut self, ends: LinkKey) -> u32 {
-        self.ways.get(ends).unwrap_or_else(|| self.add_way(ends))
+    pub fn link_index(&mut self, ends: LinkKey) -> u32 {
+        self.indices.get(ends).unwrap_or_else(|| self.add_link(ends))
     }
 
     #[cold]
-    fn add_way(&mut self, ends: LinkKey) -> u32 {
-        let (way, [from, to]) = (self.ways.add(ends), ends.sites());
-        self.links.push(Link { due: Time::ZERO, crowd: 0, is_cut: false, is_dead: false, impaired: None });
+    fn add_link(&mut self, ends: LinkKey) -> u32 {
+        let (link_index, [from, to]) = (self.indices.add(ends), ends.sites());
+        self.links.push(Link { due: Time::ZERO, in_flight_count: 0, is_cut: false, is_dead: false, impaired: None });
         self.refresh(from, to);
-        way
+        link_index
     }
 
     #[inline]
-    pub fn link(&mut self, way: u32) -> &mut Link {
-        &mut self.links[way as usize]
+    pub fn link(&mut self, link_index: u32) -> &mut Link {
+        &mut self.links[link_index as usize]
     }
 
     /// The random stream of a message that leaves now, where runs are compared.
@@ -238,12 +241,12 @@ impl Network {
 
     /// What a way does beyond what the network does to all.
     pub fn impairment(&self, from: Site, to: Site) -> Option<Impaired> {
-        self.impaired.iter().find(|way| (way.from, way.to) == (from, to)).copied()
+        self.impaired.iter().find(|link_index| (link_index.from, link_index.to) == (from, to)).copied()
     }
 
     /// True when nothing gets through, however often it is tried.
     pub fn is_dead(&self, from: Site, to: Site) -> bool {
-        self.is_cut(from, to) || self.impairment(from, to).is_some_and(|way| way.loss >= 1.0)
+        self.is_cut(from, to) || self.impairment(from, to).is_some_and(|link_index| link_index.loss >= 1.0)
     }
 
     /// The ways that are cut.
@@ -264,16 +267,16 @@ impl Network {
     /// Impairs a way, in place of how it was impaired before.
     pub fn impair(&mut self, impaired: Impaired) {
         let Impaired { from, to, .. } = impaired;
-        self.impaired.retain(|way| (way.from, way.to) != (from, to));
+        self.impaired.retain(|link_index| (link_index.from, link_index.to) != (from, to));
         self.impaired.push(impaired);
         self.refresh(from, to);
     }
 
     /// Copies the faults of a way to its link, if it has one.
     fn refresh(&mut self, from: Site, to: Site) {
-        let Some(way) = self.ways.get(LinkKey::of(from, to)) else { return };
+        let Some(link_index) = self.indices.get(LinkKey::of(from, to)) else { return };
         let faults = (self.is_cut(from, to), self.is_dead(from, to), self.impairment(from, to));
-        let link = self.link(way);
+        let link = self.link(link_index);
         (link.is_cut, link.is_dead, link.impaired) = faults;
     }
 

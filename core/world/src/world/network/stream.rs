@@ -9,9 +9,9 @@
 //! lost, and others overtake it, as they do one that is held.
 
 use crate::world::clients::gateway::WINDOW;
-use crate::world::network::link::{Envelope, InFlight, Link, WAY};
+use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link};
+use crate::world::network::link_table::LinkKey;
 use crate::world::network::message::Body;
-use crate::world::network::ways::LinkKey;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
@@ -56,25 +56,28 @@ impl World {
     fn send_far(&mut self, envelope: &Envelope, ends: LinkKey, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, .. } = *envelope;
         let transit = self.network.draw_transit(ends, self.now) + self.distance(from, to, || body.task());
-        let way = self.network.way(ends);
-        let &mut Link { due, crowd, is_dead, ref impaired, .. } = self.network.link(way);
+        let link_index = self.network.link_index(ends);
+        let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } = self.network.link(link_index);
         let Impairment { transit, losses, retries, again } = match impaired.is_some() || self.network.is_lossy() {
-            true => self.draw_impairment(way, transit, !body.is_heartbeat()),
+            true => self.draw_impairment(link_index, transit, !body.is_heartbeat()),
             false => Impairment { transit, losses: 0, retries: Duration::ZERO, again: None },
         };
         // It also waits for what was sent before it on this connection.
         let soonest = self.now + transit;
         let arrives = (soonest + retries).max(due);
-        if crowd >= WAY && body.is_resent(self.plane.is_some()) && !self.carries_window(envelope, crowd) {
+        if in_flight_count >= LINK_MESSAGES_MAX
+            && body.is_resent(self.plane.is_some())
+            && !self.carries_window(envelope, in_flight_count)
+        {
             return self.drop_for_overflow(envelope, arrives, sink);
         }
         // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
-        self.network.link(way).due = arrives + Duration(u64::from(!retries.is_zero()));
-        let (due, idle) = (due_of(soonest, arrives, losses), body.is_heartbeat() || is_dead);
+        self.network.link(link_index).due = arrives + Duration(u64::from(!retries.is_zero()));
+        let (due, idle) = (arrival_of(soonest, arrives, losses), body.is_heartbeat() || is_dead);
         let cause = self.emit_sent(envelope, due, sink);
-        let slot = self.network.vacancy(way).fill(InFlight {
+        let slot = self.network.vacancy(link_index).fill(InFlight {
             envelope: Envelope { cause, ..*envelope },
-            way,
+            link_index,
             sent: self.now,
             due,
             transit,
@@ -92,33 +95,33 @@ impl World {
 
     /// Draws what a lossy network or an impaired way does to a message.
     #[inline(never)]
-    fn draw_impairment(&mut self, way: u32, mut transit: Duration, is_reliable: bool) -> Impairment {
+    fn draw_impairment(&mut self, link_index: u32, mut transit: Duration, is_reliable: bool) -> Impairment {
         let network = &mut self.network;
         let most = if is_reliable { LOSSES_MAX } else { 1 };
         let (mut losses, mut again) = (0, None);
         while losses < most && network.lose() {
             losses += 1;
         }
-        if let Some(way) = network.link(way).impaired {
+        if let Some(link_index) = network.link(link_index).impaired {
             let rng = &mut network.impairment_rng;
-            transit += Duration(rng.below(way.delay.0 + 1));
+            transit += Duration(rng.below(link_index.delay.0 + 1));
             // Where everything is lost, each try is, until the way is healed.
-            while way.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < way.loss && losses < most {
+            while link_index.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < link_index.loss && losses < most {
                 losses += 1;
             }
-            let later = Duration(rng.below(way.delay.0 + 1));
-            again = (rng.unit() < way.duplicate).then_some(later);
+            let later = Duration(rng.below(link_index.delay.0 + 1));
+            again = (rng.unit() < link_index.duplicate).then_some(later);
         }
         let tries = if is_reliable { u64::from(losses) } else { 0 };
         Impairment { transit, losses, retries: Duration((transit + RETRY).0 * tries), again }
     }
 
-    /// True when a way with `crowd` messages on it takes one more of the gateway's, or for it. While it delivers, it holds a
+    /// True when a way with `in_flight_count` messages on it takes one more of the gateway's, or for it. While it delivers, it holds a
     /// whole window with the repetitions that a slow round trip adds.
     #[cold]
-    fn carries_window(&self, &Envelope { from, to, .. }: &Envelope, crowd: u32) -> bool {
+    fn carries_window(&self, &Envelope { from, to, .. }: &Envelope, in_flight_count: u32) -> bool {
         let delivers = !self.network.is_dead(from, to) && !self.is_full(to);
-        (from == Site::Gateway || to == Site::Gateway) && delivers && (crowd as usize) < 4 * WINDOW
+        (from == Site::Gateway || to == Site::Gateway) && delivers && (in_flight_count as usize) < 4 * WINDOW
     }
 
     /// The same message arrives again so much later. A connection drops it then; a heartbeat is heard twice.
@@ -128,8 +131,8 @@ impl World {
         let due = flight.arrives + later;
         let fate = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
         let twin = InFlight { due, fate, idle: true, losses: 0, ..flight.clone() };
-        let slot = self.network.vacancy(twin.way).fill(twin);
-        self.housekeeping += 1;
+        let slot = self.network.vacancy(twin.link_index).fill(twin);
+        self.periodic_timers += 1;
         self.pending.push(due, Rank::Arrival, Timer::Deliver(slot));
     }
 
@@ -149,7 +152,7 @@ impl World {
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn expect_message(&mut self, slot: u32, due: Time, is_idle: bool) {
-        self.housekeeping += usize::from(is_idle);
+        self.periodic_timers += usize::from(is_idle);
         self.pending.push_in(Lane::Transit, due, Timer::Deliver(slot));
     }
 
@@ -160,7 +163,7 @@ impl World {
         let Envelope { to, ref body, cause, .. } = flight.envelope;
         let mut envelope = Envelope { cause: None, ..flight.envelope };
         let (what, message, is_reliable) = (body.kind(), cause.unwrap_or_default(), !body.is_heartbeat());
-        self.housekeeping -= usize::from(std::mem::take(&mut flight.idle));
+        self.periodic_timers -= usize::from(std::mem::take(&mut flight.idle));
         let reason = match () {
             () if flight.fate.is_some() => flight.fate,
             () if flight.losses > 0 => Some(DropReason::Lost),
@@ -188,7 +191,7 @@ impl World {
 
     /// A try was lost: the sender waits, and sends it again.
     fn wait(&mut self, slot: u32) {
-        let is_final = self.now > self.network.mended_until;
+        let is_final = self.now > self.network.repairs_end;
         let Some((flight, link)) = self.network.flight(slot) else { return };
         (flight.losses, flight.waiting, flight.idle) = (flight.losses.saturating_sub(1), true, link.is_dead);
         // The message of a control node goes on, since a retransmission is where it ends once its sender is down.
@@ -196,7 +199,7 @@ impl World {
             flight.idle = false;
             return;
         }
-        self.housekeeping += usize::from(flight.idle);
+        self.periodic_timers += usize::from(flight.idle);
         self.pending.push_in(Lane::Retransmission, self.now + RETRY, Timer::Resend(slot));
     }
 
@@ -205,13 +208,13 @@ impl World {
     #[doc(hidden)]
     pub fn skip_futile_retransmissions(&mut self) {
         let mends = self.script.iter().filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
-        self.network.mended_until = mends.map(|step| step.at).max().unwrap_or(Time::ZERO);
+        self.network.repairs_end = mends.map(|step| step.at).max().unwrap_or(Time::ZERO);
     }
 
     #[inline(never)]
     pub(in crate::world) fn on_resend(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some((flight, _)) = self.network.flight(slot) else { return };
-        self.housekeeping -= usize::from(std::mem::take(&mut flight.idle));
+        self.periodic_timers -= usize::from(std::mem::take(&mut flight.idle));
         let from = flight.envelope.from;
         // A control node that is down sends nothing again: what still matters is said by the next leader.
         if matches!(from, Site::Control(_)) && !self.is_reachable(from) {
@@ -219,7 +222,7 @@ impl World {
             return;
         }
         let Some((flight, link)) = self.network.flight(slot) else { return };
-        let due = due_of(self.now + flight.transit, flight.arrives, flight.losses);
+        let due = arrival_of(self.now + flight.transit, flight.arrives, flight.losses);
         let (envelope, idle) = (flight.envelope, flight.envelope.body.is_heartbeat() || link.is_dead);
         (flight.sent, flight.due, flight.fate, flight.waiting, flight.idle) = (self.now, due, None, false, idle);
         flight.envelope.cause = sink.on.then_some(self.next);
@@ -235,7 +238,7 @@ impl World {
             return true;
         }
         flight.due = Time::NEVER;
-        self.housekeeping -= usize::from(std::mem::take(&mut flight.idle));
+        self.periodic_timers -= usize::from(std::mem::take(&mut flight.idle));
         self.pending.withdraw(Timer::Deliver(slot));
         if let Input::Deliver(_) = input {
             flight.losses = 0;
@@ -324,6 +327,6 @@ impl World {
 }
 
 /// When a try is due: one that will be lost does not wait for the messages before it.
-fn due_of(soonest: Time, arrives: Time, losses: u8) -> Time {
+fn arrival_of(soonest: Time, arrives: Time, losses: u8) -> Time {
     if losses > 0 { soonest } else { arrives.max(soonest) }
 }

@@ -27,7 +27,7 @@ impl World {
             let Some(view) = process.map(|process| process.view()) else { return false };
             let is_dead = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
             let writers = self.replicas_that(&|id, replica| {
-                replica.is_well() && !replica.disk.full && !is_dead(leader, id) && !is_dead(id, leader)
+                replica.is_healthy() && !replica.disk.full && !is_dead(leader, id) && !is_dead(id, leader)
             });
             let writers = writers.difference(recovering);
             writers.contains(leader)
@@ -48,7 +48,7 @@ impl World {
         let processes = self.controls.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
         let latest = processes.map(|process| process.view()).max_by_key(|view| view.membership_index);
         let members = latest.map_or(plane.membership, |view| view.membership);
-        let up = self.replicas_that(&|_, replica| replica.is_well());
+        let up = self.replicas_that(&|_, replica| replica.is_healthy());
         if plane.params.waits_for_all() {
             return up.is_empty().then_some(Cause::NoQuorum);
         }
@@ -59,7 +59,7 @@ impl World {
     }
 
     /// A fault that has not ended, or a setting under which the protocol promises no progress.
-    pub(super) fn lasting_fault(&self) -> Option<Cause> {
+    pub(super) fn active_fault(&self) -> Option<Cause> {
         let is_cut = !self.network.is_whole();
         let Some(plane) = &self.plane else { return is_cut.then_some(Cause::Partition) };
         let any = |is: &dyn Fn(&Replica) -> bool| !self.replicas_that(&|_, replica| is(replica)).is_empty();
@@ -72,7 +72,7 @@ impl World {
             round.saturating_mul(3) > plane.params.patience()[0].0 * 2 || replica.clock_rate != 1_000
         };
         match () {
-            () if plane.params.waits_for_all() && !can_commit && any(&|it| !it.is_well()) => Some(Cause::NoPrimary),
+            () if plane.params.waits_for_all() && !can_commit && any(&|it| !it.is_healthy()) => Some(Cause::NoPrimary),
             () if any(&|replica| replica.disk.full) => Some(Cause::DiskFull),
             () if is_cut => Some(Cause::Partition),
             () if self.broken.is_some() || plane.protocol.mistake.is_some() => Some(Cause::Unsafe),
@@ -82,6 +82,6 @@ impl World {
 
     /// The mean time of a message and its answer between the regions that are furthest apart.
     pub(super) fn round_trip(&self) -> Duration {
-        Duration(self.setup.longest_way().0.saturating_mul(2))
+        Duration(self.setup.longest_latency().0.saturating_mul(2))
     }
 }

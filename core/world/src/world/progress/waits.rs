@@ -78,7 +78,7 @@ impl<'a> Survey<'a> {
         let gangs = world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
         let members = world.acting().map_or(&[][..], |(_, dispatcher)| &dispatcher.members);
         let has_false_alarm =
-            members.iter().zip(&world.workers).any(|(member, worker)| member.suspected && worker.is_well());
+            members.iter().zip(&world.workers).any(|(member, worker)| member.suspected && worker.is_healthy());
         Self {
             world,
             places,
@@ -124,7 +124,7 @@ impl<'a> Survey<'a> {
 
     fn at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
-        let since = task.given_at.max(task.io_until);
+        let since = task.dispatched_at.max(task.io_until);
         let wait = if world.waits_in(world.ledger(), id) > 0 {
             Wait::Dependency
         } else if let Some(cause) = self.obstacle(id, task) {
@@ -141,29 +141,29 @@ impl<'a> Survey<'a> {
 
     fn at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
         let (world, worker) = (self.world, &self.world.workers[node.index()]);
-        let since = task.given_at.max(worker.last_active());
+        let since = task.dispatched_at.max(worker.last_active());
         let policies = &world.active_policies.policies;
         match self.places[(id.0 - self.first) as usize] {
             _ if worker.removed => self.for_commit(task, Wait::Due(Cause::NoCommit, since)),
-            _ if !worker.is_well() && policies.detect.is_none() && policies.detector.is_none() => {
+            _ if !worker.is_healthy() && policies.detect.is_none() && policies.detector.is_none() => {
                 Wait::Blocked(Cause::Undetected, worker.last_active().max(task.arrival))
             }
-            _ if !worker.is_well() => {
+            _ if !worker.is_healthy() => {
                 self.for_commit(task, Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)))
             }
-            Place::Hung => Wait::Blocked(Cause::NoContainer, task.given_at),
+            Place::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
             Place::Server { advances: true } => Wait::Turn,
             Place::Network if world.network.is_whole() => Wait::Turn,
             Place::Server { .. } | Place::Network => Wait::Due(Cause::Idle, since),
             Place::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
-            Place::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.given_at)),
+            Place::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.dispatched_at)),
         }
     }
 
     /// Why no worker could take a task even if it ran no other.
     fn obstacle(&mut self, id: TaskId, task: &Task) -> Option<Cause> {
         let (world, demand) = (self.world, &task.traits.demand);
-        if let Some(holders) = world.shard_holders(id) {
+        if let Some(holders) = world.shard_replicas(id) {
             let cause = world.placing_obstacle(id, demand, &mut holders.iter().copied());
             return cause.map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
         }
@@ -193,7 +193,7 @@ impl World {
         for node in among {
             let Some(worker) = self.workers.get(node.index()) else { continue };
             let is_cordoned = serving.is_none() && self.ledger().node(node).cordoned;
-            if !worker.is_well() || is_cordoned || self.is_kept_from(task, node) {
+            if !worker.is_healthy() || is_cordoned || self.is_excluded(task, node) {
                 continue;
             }
             cause = match &serving {

@@ -153,7 +153,7 @@ impl World {
         }
         // The deadline may have moved closer.
         if self.pending.cancel(member.watch) {
-            self.housekeeping -= 1;
+            self.periodic_timers -= 1;
             self.watch(control, node);
         }
         self.monitor_deadline(control, node) > Some(now)
@@ -198,7 +198,8 @@ impl World {
     }
 
     pub(super) fn on_half_period(&mut self, sink: &mut AnySink<'_>) {
-        let nodes = self.workers.iter().filter(|worker| worker.is_well()).count() as u64 + u64::from(self.has_peers());
+        let nodes =
+            self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64 + u64::from(self.has_peers());
         let Some(half) = state!(self).detection.as_ref().map(|it| Duration(it.detector.period.0 / 2)) else { return };
         let timer = self.due(self.now + half, Timer::Detect);
         let Some(detection) = &mut state!(self).detection else { return };
@@ -214,14 +215,14 @@ impl World {
 
     pub(super) fn note_health(&mut self, node: NodeId) {
         let Some(detection) = &mut state!(self).detection else { return };
-        if self.workers[node.index()].is_well() {
+        if self.workers[node.index()].is_healthy() {
             detection.failed.remove(&node);
         } else {
             detection.failed.entry(node).or_insert((self.now, false));
         }
     }
 
-    pub(super) fn count_conviction(&mut self, node: NodeId) {
+    pub(super) fn count_declared_dead(&mut self, node: NodeId) {
         let Some(detection) = &mut state!(self).detection else { return };
         detection.count_suspicion(node, self.now);
         detection.draw(node, self.now, 1.0);

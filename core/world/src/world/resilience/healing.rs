@@ -95,7 +95,7 @@ impl World {
             for remedy in cx.remedies {
                 let site = self.serving_control().map_or(Site::Gateway, Site::Control);
                 let told = self.incident(sink, site, cause, Incident::Healed { heal, remedy });
-                self.prescribe(remedy, told);
+                self.start_remedy(remedy, told);
             }
         }
         self.arm_healers();
@@ -135,7 +135,7 @@ impl World {
     }
 
     /// Counts a remedy, and does what cannot wait for the next step.
-    fn prescribe(&mut self, remedy: Remedy, cause: Option<Seq>) {
+    fn start_remedy(&mut self, remedy: Remedy, cause: Option<Seq>) {
         let Healing { figures, ejected, trial, .. } = &mut state!(self).healing;
         let figures = figures.get_or_insert_default();
         match remedy {

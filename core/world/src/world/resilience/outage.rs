@@ -27,7 +27,7 @@ pub(super) struct Outages {
     /// Every open request before this one is among them, or is a call.
     first_unmarked: u32,
     pub seconds: u64,
-    pub calm_since: Time,
+    pub healthy_since: Time,
 }
 
 /// How a request counts that backs off or is queued after a failed attempt.
@@ -44,11 +44,11 @@ impl Outages {
 
     /// Ends so many seconds that are alike.
     fn close(&mut self, seconds: u64) {
-        let was_down = self.seconds > 0 && self.calm_since.0 == self.current * SECOND;
+        let was_down = self.seconds > 0 && self.healthy_since.0 == self.current * SECOND;
         let goes_on = was_down && self.stalled > 0 && self.answered == 0;
         self.current += seconds;
         if goes_on || self.failed * 10 > self.answered + self.failed {
-            (self.seconds, self.calm_since) = (self.seconds + seconds, Time(self.current * SECOND));
+            (self.seconds, self.healthy_since) = (self.seconds + seconds, Time(self.current * SECOND));
         }
         (self.answered, self.failed) = (0, 0);
     }

@@ -73,7 +73,7 @@ impl World {
                 Some((control, _)) => (Site::Control(control), true),
                 None => (Site::Control(self.leader().unwrap_or(ReplicaId(0))), false),
             },
-            _ => (Site::Worker(NodeId(member as u16 - 1)), self.workers[member - 1].is_well()),
+            _ => (Site::Worker(NodeId(member as u16 - 1)), self.workers[member - 1].is_healthy()),
         }
     }
 
@@ -168,7 +168,7 @@ impl World {
                 _ if member.removed => continue,
                 (true, false) => Command::NodeDown { node, silence: self.now.since(member.last_heard) },
                 // A new table starts with every member alive, which is no news of a worker that is down.
-                (false, true) if self.workers[node.index()].is_well() => Command::NodeUp { node },
+                (false, true) if self.workers[node.index()].is_healthy() => Command::NodeUp { node },
                 _ => continue,
             };
             self.propose(control, command, ProposalContext::of(cause), sink);

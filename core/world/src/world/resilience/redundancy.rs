@@ -31,7 +31,7 @@ pub enum UnitState {
     /// A crew works on it.
     InRepair,
     /// It is broken, and every crew is busy.
-    AwaitsCrew,
+    AwaitsRepair,
     /// It is down with its zone, its region or all units.
     CommonCause,
     /// An input took it down.
@@ -101,9 +101,9 @@ impl World {
         let state = match unit.role {
             Role::Serving => UnitState::Serving,
             Role::TakingOver(..) => UnitState::TakingOver,
-            Role::Idle if worker.is_well() => UnitState::Spare,
+            Role::Idle if worker.is_healthy() => UnitState::Spare,
             _ if units.domains.iter().any(|it| it.down && it.units.contains(&node)) => UnitState::CommonCause,
-            _ if units.unrepaired.contains(&node) => UnitState::AwaitsCrew,
+            _ if units.unrepaired.contains(&node) => UnitState::AwaitsRepair,
             _ if unit.broken.is_some() => UnitState::InRepair,
             _ => UnitState::Down,
         };
@@ -125,7 +125,7 @@ impl World {
         let domain = |(place, (mttf, units))| Domain { units, mttf, down: false, rng: stream("domain", place) };
         let mut domains: Vec<_> = self.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
         for (place, unit) in (0..).zip(&mut all) {
-            self.due(self.now + exponential(&mut unit.rng, spec.mttf.0 as f64), Timer::Wear(NodeId(place)));
+            self.due(self.now + exponential(&mut unit.rng, spec.mttf.0 as f64), Timer::UnitFailure(NodeId(place)));
         }
         for (place, domain) in (0..).zip(&mut domains) {
             self.due(self.now + exponential(&mut domain.rng, domain.mttf), Timer::Domain(place));
@@ -166,7 +166,7 @@ impl World {
         domains
     }
 
-    pub(super) fn on_wear(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    pub(super) fn on_failure_timer(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let Units { spec, spare, all, unrepaired, busy_crews, .. } = self.units();
         let is_quiescent =
             !spec.fails_while_down && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
@@ -179,7 +179,7 @@ impl World {
             self.send_crew();
             self.switch_unit(node, None, sink);
         }
-        self.due(self.now + next, Timer::Wear(node));
+        self.due(self.now + next, Timer::UnitFailure(node));
     }
 
     fn send_crew(&mut self) {
@@ -227,7 +227,7 @@ impl World {
         let spare = units.spare;
         let mut wanted = if spare.serves { units.all.len() } else { units.spec.needed as usize };
         for (unit, worker) in units.all.iter_mut().zip(&self.workers).filter(|(unit, _)| unit.role != Role::Idle) {
-            if worker.is_well() && wanted > 0 {
+            if worker.is_healthy() && wanted > 0 {
                 wanted -= 1;
             } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle) {
                 self.pending.cancel(timer);
@@ -237,7 +237,7 @@ impl World {
         }
         let lacks = spare.lacks(units.last_failure);
         let is_spare =
-            |node: &NodeId| units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_well();
+            |node: &NodeId| units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_healthy();
         for node in units.idle().filter(is_spare).take(wanted).collect::<Vec<_>>() {
             if spare.takeover.is_zero() {
                 self.promote(node, lacks, cause, sink);

@@ -68,7 +68,7 @@ impl World {
     }
 
     /// True when a worker is ejected, a spare, or not among those of the task's source.
-    pub(in crate::world) fn is_kept_from(&self, task: TaskId, node: NodeId) -> bool {
+    pub(in crate::world) fn is_excluded(&self, task: TaskId, node: NodeId) -> bool {
         let own = self.own_workers(task);
         (!own.is_empty() && !own.contains(&node)) || self.is_barred(node)
     }

@@ -107,7 +107,7 @@ impl Resilience {
         (view.open, view.retrying, view.gave_up) = (view.open - 1, view.retrying - u32::from(retrying), !answered);
     }
 
-    pub(super) fn client_figures(&self, now: Time, outages: Outages) -> ClientFigures {
+    pub(super) fn client_metrics(&self, now: Time, outages: Outages) -> ClientFigures {
         let tally = &self.tally;
         let Counters { requests, attempts, answered, failed, .. } = tally.counters;
         let layer = |&Group { figures, .. }: &Group| LayerFigures {
@@ -129,7 +129,7 @@ impl Resilience {
             wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
             latency: tally.latencies.summary().turnaround,
             outage: outages.seconds as f64,
-            calm: now.since(outages.calm_since).as_secs_f64(),
+            calm: now.since(outages.healthy_since).as_secs_f64(),
             failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
             layers: self.groups.iter().map(layer).collect(),
             each: self.groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),

@@ -94,7 +94,7 @@ impl World {
                 (task.mark, task.unspent) = (item.mark, item.unspent);
             }
         }
-        let well = self.controls[control.index()].replica.as_ref().is_none_or(|replica| replica.is_well());
+        let well = self.controls[control.index()].replica.as_ref().is_none_or(|replica| replica.is_healthy());
         self.controls[control.index()].dispatcher.undecided |= well;
         self.emit(sink, Site::Control(control), None, EventKind::QueueBoosted);
         self.expect_central_boost(control);

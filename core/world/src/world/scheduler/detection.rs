@@ -55,7 +55,7 @@ impl Dispatcher {
 
 impl World {
     /// Something was heard of a node: a heartbeat that left at `sent`, or that it was started.
-    pub(in crate::world) fn on_sign_of_life(
+    pub(in crate::world) fn on_heard_from(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -88,7 +88,7 @@ impl World {
         dispatcher.nodes[node.index()].up = accepts;
         dispatcher.may_have_capacity();
         self.forget_evictions(node);
-        self.recall_strays(control, node, cause, sink);
+        self.recall_orphans(control, node, cause, sink);
         self.call_back(control, node, cause, sink);
         self.watch(control, node);
     }
@@ -113,12 +113,12 @@ impl World {
             }
             let at = deadline.max(self.now);
             member.watch = self.pending.set(at, Rank::Timer, Timer::Suspect { control, node });
-            self.housekeeping += 1;
+            self.periodic_timers += 1;
         }
     }
 
     pub(in crate::world) fn on_suspect(&mut self, control: ReplicaId, node: NodeId, sink: &mut AnySink<'_>) {
-        self.housekeeping -= 1;
+        self.periodic_timers -= 1;
         let Some(deadline) = self.deadline(control, node) else { return };
         let Some(member) = self.controls[control.index()].dispatcher.members.get(node.index()) else { return };
         if member.suspected || member.removed {
@@ -156,7 +156,8 @@ impl World {
     /// Cancels the timeouts of all nodes.
     pub(in crate::world) fn unwatch_all(&mut self, control: ReplicaId) {
         for member in &mut self.controls[control.index()].dispatcher.members {
-            self.housekeeping -= usize::from(self.pending.cancel(std::mem::replace(&mut member.watch, TimerId::NONE)));
+            self.periodic_timers -=
+                usize::from(self.pending.cancel(std::mem::replace(&mut member.watch, TimerId::NONE)));
         }
     }
 
@@ -216,7 +217,7 @@ impl World {
             |node| self.plane.is_none() && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)));
         let knows = |(place, worker): (u16, &Worker)| {
             let believed = self.ledger().node(NodeId(place));
-            believed.removed || believed.down != (worker.is_well() && !cut_off(NodeId(place)))
+            believed.removed || believed.down != (worker.is_healthy() && !cut_off(NodeId(place)))
         };
         self.active_policies.detect().is_none() || (0..).zip(&self.workers).all(knows)
     }

@@ -53,7 +53,7 @@ pub(in crate::world) struct Dispatcher {
     /// Those of them that are recalled.
     pub recalled: Vec<TaskId>,
     /// True from a recall for the head of the central queue until the next task is given out.
-    pub made_room: bool,
+    pub has_preempted: bool,
     /// True when a recall waits until its task's order is recorded.
     pub awaits_record: bool,
     /// True when there may be something to decide.
@@ -98,7 +98,7 @@ impl Clone for Dispatcher {
             parked: self.parked.clone(),
             given: self.given.clone(),
             recalled: self.recalled.clone(),
-            made_room: self.made_room,
+            has_preempted: self.has_preempted,
             awaits_record: self.awaits_record,
             undecided: self.undecided,
             blocked: self.blocked.clone(),
@@ -127,7 +127,7 @@ impl Dispatcher {
             parked: VecDeque::new(),
             given: Vec::new(),
             recalled: Vec::new(),
-            made_room: false,
+            has_preempted: false,
             awaits_record: false,
             undecided: false,
             blocked: Vec::new(),
@@ -186,7 +186,7 @@ impl Dispatcher {
 
     /// True when the central discipline looks at what is given out.
     #[inline]
-    pub fn keeps_given(&self) -> bool {
+    pub fn tracks_dispatched(&self) -> bool {
         self.central.preemptive() || self.central.watches()
     }
 
@@ -232,7 +232,7 @@ impl Dispatcher {
         state.backlog += item.remaining;
         if self.late {
             state.free.take(&need);
-            if self.keeps_given() {
+            if self.tracks_dispatched() {
                 let item = Item { attempt: item.attempt + 1, ..*item };
                 self.given.push(Held { item, node, since: now });
             }
@@ -310,12 +310,12 @@ impl World {
         if in_io || reason == RequeueReason::Blocked {
             return self.await_io(control, task);
         }
-        let entrance = match reason {
+        let enqueued = match reason {
             RequeueReason::Preempted => EnqueueReason::Preempted,
             RequeueReason::SliceOver => EnqueueReason::Expired,
             _ => EnqueueReason::Arrived,
         };
-        self.enqueue_central(control, task, entrance, cause, sink);
+        self.enqueue_central(control, task, enqueued, cause, sink);
     }
 
     #[inline]
@@ -323,11 +323,11 @@ impl World {
         &mut self,
         control: ReplicaId,
         task: TaskId,
-        entrance: EnqueueReason,
+        reason: EnqueueReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if entrance == EnqueueReason::Arrived
+        if reason == EnqueueReason::Arrived
             && let Some(task) = self.tasks.get_mut(task)
         {
             (task.mark, task.unspent) = (0, Duration::ZERO);
@@ -335,7 +335,7 @@ impl World {
         self.predict(control, task);
         let Some(item) = self.item(control, task) else { return };
         let dispatcher = &mut self.controls[control.index()].dispatcher;
-        dispatcher.central.enqueue(self.now, item, entrance);
+        dispatcher.central.enqueue(self.now, item, reason);
         dispatcher.undecided = true;
         self.expect_central_boost(control);
         let dispatcher = &self.controls[control.index()].dispatcher;
@@ -457,7 +457,7 @@ impl World {
     ) {
         let held = self.controls[control.index()].dispatcher.reserve(item, node, self.now);
         let Some(task) = self.tasks.get_mut(item.task) else { return };
-        (task.given, task.given_at, task.held) = (item.remaining, self.now, held);
+        (task.given, task.dispatched_at, task.held) = (item.remaining, self.now, held);
         (task.mark, task.unspent) = (item.mark, item.unspent);
         let mut proposal_contexts = ProposalContext::of(cause);
         if sink.on {
@@ -545,7 +545,7 @@ impl World {
     /// How long ago a task was given to its node, as far as the dispatcher knows.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn response(&self, task: TaskId) -> Option<Duration> {
-        self.tasks.get(task).map(|task| self.now.since(task.given_at))
+        self.tasks.get(task).map(|task| self.now.since(task.dispatched_at))
     }
 
     /// A task left a node: it is done, after `response`, or was taken away.
@@ -660,7 +660,7 @@ impl World {
         }
         let held = dispatcher.reserve(&before, node, self.now);
         if let Some(task) = self.tasks.get_mut(task) {
-            (task.given, task.given_at, task.held) = (item.remaining, self.now, held);
+            (task.given, task.dispatched_at, task.held) = (item.remaining, self.now, held);
         }
         if self.batch.is_some() {
             self.record_member(control, task, node, held);

@@ -79,7 +79,7 @@ impl World {
             let Some(item) = item else { return };
             debug_assert_eq!(item.task, chosen, "the queue gives what it showed");
             dispatcher.mark_eligible(&item.demand);
-            dispatcher.made_room = false;
+            dispatcher.has_preempted = false;
             let rule = Rule::Place(self.active_policies.policies.place.index() as u8);
             self.settle(control, &item, placement.node, rule, None, sink);
         }
@@ -116,7 +116,7 @@ impl World {
             waiting.insert(0, head);
             waiting.truncate(window);
             // A task that the head would preempt again must not get the room that was made for the head.
-            if dispatcher.made_room {
+            if dispatcher.has_preempted {
                 let key = |item: &Item| dispatcher.central.key(now, item);
                 waiting.retain(|item| key(item) <= key(&head));
             }

@@ -187,7 +187,7 @@ impl World {
             None => {}
         }
         if family == PolicyFamily::Queue {
-            self.track_given(control);
+            self.track_dispatched(control);
         }
     }
 

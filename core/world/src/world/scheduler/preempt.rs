@@ -21,7 +21,7 @@ impl World {
         let Some(head) = dispatcher.central.peek(self.now).copied() else { return };
         let victims = dispatcher.victims(&head, self.now);
         let victims: Vec<_> = victims.iter().map(|place| dispatcher.given[*place]).collect();
-        dispatcher.made_room |= !victims.is_empty();
+        dispatcher.has_preempted |= !victims.is_empty();
         self.recall_all(control, &victims, sink);
     }
 
@@ -53,7 +53,7 @@ impl World {
     }
 
     /// Calls back what a node was running when it was declared dead: others have it by now.
-    pub(in crate::world) fn recall_strays(
+    pub(in crate::world) fn recall_orphans(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -127,10 +127,10 @@ impl Dispatcher {
 
 impl World {
     /// A discipline that looks at running tasks was put in force while some run: what is left of them is counted anew.
-    pub(in crate::world) fn track_given(&mut self, control: ReplicaId) {
+    pub(in crate::world) fn track_dispatched(&mut self, control: ReplicaId) {
         self.controls[control.index()].dispatcher.given.clear();
         self.controls[control.index()].dispatcher.recalled.clear();
-        if !self.active_policies.is_late() || !self.controls[control.index()].dispatcher.keeps_given() {
+        if !self.active_policies.is_late() || !self.controls[control.index()].dispatcher.tracks_dispatched() {
             return;
         }
         for node in (0..self.workers.len() as u16).map(NodeId) {

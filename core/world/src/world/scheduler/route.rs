@@ -152,7 +152,7 @@ impl World {
     fn find_route(&mut self, control: ReplicaId, item: &Item, fits_all: bool) -> Option<Box<Route>> {
         let dispatcher = &self.controls[control.index()].dispatcher;
         let (endpoints, tier) = (self.endpoints_for(item.task), self.own_workers(item.task));
-        let holders = self.holders_to_ask(control, item.task);
+        let holders = self.readable_replicas(control, item.task);
         let is_plain =
             endpoints.is_none() && tier.is_empty() && holders.is_none() && dispatcher.routed.loads.is_empty();
         if is_plain && (fits_all || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand))) {

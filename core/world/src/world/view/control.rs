@@ -81,7 +81,7 @@ impl World {
         let view = move |packet: &datagram::Packet| {
             let (from, to) = (Site::Control(packet.from), Site::Control(packet.to));
             let lost =
-                packet.lost.is_some() || self.network.is_cut(from, to) || !self.hears(packet.to, &packet.content);
+                packet.lost.is_some() || self.network.is_cut(from, to) || !self.accepts(packet.to, &packet.content);
             MessageView {
                 id: packet.sent_as.unwrap_or_default(),
                 from,

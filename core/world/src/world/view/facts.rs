@@ -125,15 +125,15 @@ impl World {
     fn worker_is(&self, place: u16, worker: &Worker, state: NodeState) -> Option<bool> {
         let record = || self.ledger().node(NodeId(place));
         Some(match state {
-            NodeState::Up => worker.is_well(),
+            NodeState::Up => worker.is_healthy(),
             NodeState::Down => !worker.up && !worker.removed,
             NodeState::Paused => worker.up && worker.paused,
             NodeState::Slow => worker.up && worker.speed < worker.nominal,
             NodeState::Removed => worker.removed,
             NodeState::Suspected => record().down,
             NodeState::Draining => record().cordoned,
-            NodeState::Busy => worker.is_well() && worker.running().next().is_some(),
-            NodeState::Idle => worker.is_well() && worker.running().next().is_none(),
+            NodeState::Busy => worker.is_healthy() && worker.running().next().is_some(),
+            NodeState::Idle => worker.is_healthy() && worker.running().next().is_none(),
             NodeState::Leader | NodeState::Candidate | NodeState::Follower => return None,
         })
     }
@@ -142,7 +142,7 @@ impl World {
 fn control_is(replica: &Replica, state: NodeState) -> Option<bool> {
     let role = replica.process.as_ref().map(|process| process.status().role);
     Some(match state {
-        NodeState::Up => replica.is_well(),
+        NodeState::Up => replica.is_healthy(),
         NodeState::Down => role.is_none(),
         NodeState::Paused => role.is_some() && replica.paused,
         NodeState::Slow => role.is_some() && !replica.delay.is_zero(),

@@ -107,7 +107,7 @@ impl World {
             resilience: self.resilience.as_ref().and_then(|state| self.resilience_view(state)),
             elastic: self.resilience.as_ref().and_then(|_| self.elastic_view()),
             batch: self.batch.as_ref().map(|_| self.batch_view()),
-            disks: self.disk_figures(),
+            disks: self.disk_metrics(),
             series: self.series(),
             all,
         }
@@ -257,7 +257,7 @@ impl World {
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
         let mut used = worker.own.capacity;
         used.take(&worker.own.free);
-        used.cpu = worker.own.in_use() + worker.own.lent;
+        used.cpu = worker.own.in_use() + worker.own.reserved_busy;
         let mut queue = self.queue_view(&*worker.own.queue);
         for replica in &worker.replicas {
             let room = SHOWN - queue.tasks.len();

@@ -170,7 +170,7 @@ impl World {
             }
             worker.own.meter(now);
             worker.own.free.take(&demand);
-            worker.must_sift = true;
+            worker.must_recheck_fit = true;
             self.arm_shared(ServerId::own(node));
             self.pull(node, id, sink);
         }

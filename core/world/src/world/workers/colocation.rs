@@ -13,10 +13,10 @@ use switchyard_trace::trace::{AnySink, Exit};
 impl World {
     /// Puts a task into the queue of a server.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn enqueue_local(&mut self, id: ServerId, item: Item, entrance: EnqueueReason) {
+    pub(in crate::world) fn enqueue_local(&mut self, id: ServerId, item: Item, reason: EnqueueReason) {
         let lacks_capacity = id.slot == 0 && self.lacks_capacity(&self.workers[id.node.index()], &item);
-        self.workers[id.node.index()].must_sift |= lacks_capacity;
-        self.workers[id].queue.enqueue(self.now, item, entrance);
+        self.workers[id.node.index()].must_recheck_fit |= lacks_capacity;
+        self.workers[id].queue.enqueue(self.now, item, reason);
     }
 
     /// True when containers leave a task no room: its order was on the way while one of them was placed.
@@ -38,23 +38,23 @@ impl World {
     }
 
     /// Lets a worker sift at its next decision.
-    pub(in crate::world) fn must_sift(&mut self, node: NodeId) {
-        self.workers[node.index()].must_sift = true;
+    pub(in crate::world) fn must_recheck_fit(&mut self, node: NodeId) {
+        self.workers[node.index()].must_recheck_fit = true;
         self.must_schedule(node);
     }
 
     /// Sends back the requests that found no container, and the tasks that no longer fit.
     #[inline(never)]
-    pub(in crate::world) fn sift(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        self.workers[node.index()].must_sift = false;
+    pub(in crate::world) fn recheck_fit(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        self.workers[node.index()].must_recheck_fit = false;
         self.return_refused(node, sink);
         let worker = &self.workers[node.index()];
         let fits = |item: &Item| self.fits_beside_containers(worker, &item.demand);
         // Where processors are shared, a container may take the last of them from tasks that run.
-        let mut misfits: Vec<_> =
+        let mut not_fitting: Vec<_> =
             worker.own.running.iter().map(|running| running.item).filter(|it| !fits(it)).collect();
-        worker.own.queue.for_each(&mut |item| misfits.extend((!fits(item)).then_some(*item)));
-        for Item { task, attempt, .. } in misfits {
+        worker.own.queue.for_each(&mut |item| not_fitting.extend((!fits(item)).then_some(*item)));
+        for Item { task, attempt, .. } in not_fitting {
             self.on_recall(node, task, attempt, None, sink);
             self.must_schedule(node);
         }

@@ -21,7 +21,7 @@ impl World {
         worker.inbox.clear();
         worker.refused.clear();
         let own = &mut worker.own;
-        (own.free, own.lent, own.last_task, own.is_held) = (own.capacity, 0, None, true);
+        (own.free, own.reserved_busy, own.last_task, own.is_held) = (own.capacity, 0, None, true);
         if let Some(plane) = &mut self.plane {
             plane.posts[node.index()].forget();
         }
@@ -59,7 +59,7 @@ impl World {
     /// Starts a server's clocks at its present speed, unless its worker is not well or its container hangs.
     pub(in crate::world) fn resume_server(&mut self, id: ServerId) {
         let (worker, replica) = (&self.workers[id.node.index()], self.replica_at(id));
-        if !worker.is_well() || replica.is_some_and(|replica| replica.state == State::Hung) {
+        if !worker.is_healthy() || replica.is_some_and(|replica| replica.state == State::Hung) {
             return;
         }
         let speed = throttled(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.part));

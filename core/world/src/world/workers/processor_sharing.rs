@@ -33,7 +33,7 @@ pub(in crate::world) struct Share {
     /// What must have been served when each of its tasks stops: the next is the first.
     stops: BTreeSet<(u128, RunKey)>,
     /// Where each of its tasks stands among those that run.
-    places: BTreeMap<RunKey, usize>,
+    positions: BTreeMap<RunKey, usize>,
 }
 
 /// A task and its attempt: after a false alarm one worker may run two attempts of a task at once.
@@ -62,7 +62,7 @@ impl Server {
             timer: TimerId::NONE,
             load: 0,
             stops: BTreeSet::new(),
-            places: BTreeMap::new(),
+            positions: BTreeMap::new(),
         };
         self.share = shares.then(share);
     }
@@ -147,7 +147,7 @@ impl Server {
         if let Some((share, running)) = self.share.as_mut().zip(self.running.last().filter(|it| it.shares())) {
             share.load += u64::from(running.item.demand.cpu);
             share.stops.insert((stop(running), key(running)));
-            share.places.insert(key(running), self.running.len() - 1);
+            share.positions.insert(key(running), self.running.len() - 1);
         }
     }
 
@@ -156,7 +156,7 @@ impl Server {
     pub fn index_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
         let is_due = |run: RunKey| run.0 == task && run.1 as u8 == attempt;
         let shared =
-            |share: &Share| share.stops.first().filter(|(_, run)| is_due(*run)).map(|(_, run)| share.places[run]);
+            |share: &Share| share.stops.first().filter(|(_, run)| is_due(*run)).map(|(_, run)| share.positions[run]);
         self.share.as_ref().and_then(shared).or_else(|| self.running.iter().position(|running| is_due(key(running))))
     }
 
@@ -174,8 +174,8 @@ impl Server {
         if let Some(share) = &mut self.share {
             share.load -= u64::from(running.item.demand.cpu);
             share.stops.remove(&(stop(&running), key(&running)));
-            share.places.remove(&key(&running));
-            share.places.extend(self.running.get(place).filter(|it| it.shares()).map(|moved| (key(moved), place)));
+            share.positions.remove(&key(&running));
+            share.positions.extend(self.running.get(place).filter(|it| it.shares()).map(|moved| (key(moved), place)));
         }
         let (new_part, new_whole) = self.part();
         if let Some(share) = self.share.as_mut().filter(|_| running.shares()) {

@@ -123,7 +123,7 @@ impl World {
 
     #[inline(never)]
     pub(super) fn schedule_replicas(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        if !self.workers[node.index()].is_well() {
+        if !self.workers[node.index()].is_healthy() {
             return;
         }
         for id in self.server_ids(node).skip(1) {
@@ -156,14 +156,14 @@ impl World {
             (u64::from(server.in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
-        let mut lent = 0;
+        let mut reserved_busy = 0;
         for (slot, granted) in (1..).zip(divide(u64::from(idle + reserved) * 1_000, &claims)) {
             let replica = &mut self.workers[node.index()].replicas[usize::from(slot) - 1];
             let used = (granted / 1_000) as u32;
             replica.busy.set(now, replica.server.running.len() as u32);
             replica.cpu.set(now, used);
             let request = if replica.is_open() { self.setup.services[replica.service.index()].demand.cpu } else { 0 };
-            lent += used.saturating_sub(request);
+            reserved_busy += used.saturating_sub(request);
             let part = (granted * 1_000).checked_div(replica.server.in_use().into());
             if let Some(part) = part.filter(|part| *part != replica.part && !replica.server.is_held) {
                 replica.part = part;
@@ -172,9 +172,9 @@ impl World {
             }
         }
         let own = &mut self.workers[node.index()].own;
-        if own.lent != lent.min(idle) {
+        if own.reserved_busy != reserved_busy.min(idle) {
             own.meter(now);
-            own.lent = lent.min(idle);
+            own.reserved_busy = reserved_busy.min(idle);
         }
     }
 }

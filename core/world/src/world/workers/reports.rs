@@ -5,10 +5,10 @@
 //! and repeats to the next leader. An order that it has already, under the same attempt number, it does not take
 //! twice. A crash takes all of this but the term and the `results`, which are on its disk.
 //!
-//! While something is not acknowledged, a worker asks another control node every [`PATIENCE`]. One that does not lead
+//! While something is not acknowledged, a worker asks another control node every [`TIMEOUT`]. One that does not lead
 //! names the leader, so that costs a round trip. One that is down names no leader and loses what it is told: the worker goes
 //! back to the leader that it had, asks that node no more, and from then on leaves a leader only when a report has waited
-//! [`PATIENCE`] since it was said, not since the worker last looked.
+//! [`TIMEOUT`] since it was said, not since the worker last looked.
 
 use crate::world::network::link::Envelope;
 use crate::world::network::message::Body;
@@ -23,7 +23,7 @@ use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
 
 /// How long a worker waits for an answer to what it reported.
-const PATIENCE: Duration = Duration::from_millis(500);
+const TIMEOUT: Duration = Duration::from_millis(500);
 
 /// After so many heartbeats without a word it turns to the next control node.
 const SILENCE: u8 = 3;
@@ -76,7 +76,7 @@ impl ReportOutbox {
     }
 
     /// Something came from a control node.
-    fn hear(&mut self, from: ReplicaId) {
+    fn on_message_from(&mut self, from: ReplicaId) {
         self.silent = 0;
         self.mute = self.mute.without(from);
         self.asked = self.asked.filter(|(asked, _)| *asked != from);
@@ -93,7 +93,7 @@ impl ReportOutbox {
                 return Some(before);
             }
         }
-        let is_overdue = |said: &UnackedReport| said.at + PATIENCE <= now;
+        let is_overdue = |said: &UnackedReport| said.at + TIMEOUT <= now;
         if !self.mute.is_empty() && !self.unacked.iter().any(is_overdue) {
             return None;
         }
@@ -154,7 +154,7 @@ impl World {
                 }
             }
             if post.timer.is_none() {
-                post.timer = Some(self.pending.set(self.now + PATIENCE, Rank::Timer, Timer::Insist(node)));
+                post.timer = Some(self.pending.set(self.now + TIMEOUT, Rank::Timer, Timer::ResendReports(node)));
             }
         }
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
@@ -168,9 +168,9 @@ impl World {
 
     /// Something that a worker reported was not acknowledged when it last looked, or since.
     #[inline(never)]
-    pub(in crate::world) fn on_insist(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_resend_reports(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let nodes = self.controls.len() as u8;
-        let well = self.workers[node.index()].is_well();
+        let well = self.workers[node.index()].is_healthy();
         let Some(plane) = &mut self.plane else { return };
         let post = &mut plane.posts[node.index()];
         post.timer = None;
@@ -180,8 +180,8 @@ impl World {
         let told = if well { post.turn(self.now, nodes) } else { None };
         // The next look is due with the oldest report that can still be answered.
         let since = post.unacked.iter().map(|said| said.at).min().filter(|_| well && told.is_none());
-        let next = since.unwrap_or(self.now) + PATIENCE;
-        post.timer = Some(self.pending.set(next, Rank::Timer, Timer::Insist(node)));
+        let next = since.unwrap_or(self.now) + TIMEOUT;
+        post.timer = Some(self.pending.set(next, Rank::Timer, Timer::ResendReports(node)));
         if let Some(leader) = told {
             post.hops = 0;
             post.leader = leader;
@@ -250,21 +250,21 @@ impl World {
         let Some(plane) = &mut self.plane else { return true };
         let post = &mut plane.posts[node.index()];
         let silent = post.silent;
-        post.hear(from);
+        post.on_message_from(from);
         let refusal = |task, attempt, term, what| {
             move |current| EventKind::OrderRefused { task, node, attempt, term, current, what }
         };
         match envelope.body {
             Body::Order { term, ref item } => {
                 let refusal = refusal(item.task, item.attempt, term, MessageKind::Order);
-                self.obeys(node, from, term, refusal, cause, sink) && self.is_new(node, item, cause, sink)
+                self.is_current_term(node, from, term, refusal, cause, sink) && self.is_new(node, item, cause, sink)
             }
             Body::Recall { task, attempt, term } => {
-                self.obeys(node, from, term, refusal(task, attempt, term, MessageKind::Recall), cause, sink)
+                self.is_current_term(node, from, term, refusal(task, attempt, term, MessageKind::Recall), cause, sink)
             }
             Body::Host { term, container, attempt, .. } | Body::Halt { term, container, attempt } => {
                 let refusal = |current| EventKind::ContainerOrderRefused { container, node, attempt, term, current };
-                self.obeys(node, from, term, refusal, cause, sink)
+                self.is_current_term(node, from, term, refusal, cause, sink)
             }
             Body::Noted { container, serial } => {
                 let noted = |said: &Body| match *said {
@@ -310,7 +310,7 @@ impl World {
 
     /// Whether what a control node wants is of the latest term that the worker knows; else it is refused, with the event
     /// that `refusal` makes of the worker's term.
-    fn obeys(
+    fn is_current_term(
         &mut self,
         node: NodeId,
         from: ReplicaId,

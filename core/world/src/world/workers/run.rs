@@ -20,12 +20,12 @@ impl World {
     pub(in crate::world) fn schedule_worker(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &self.workers[node.index()];
         // Containers go before tasks.
-        if worker.agent.hosted.is_empty() || !worker.is_well() || !self.admit(node, sink) {
+        if worker.agent.hosted.is_empty() || !worker.is_healthy() || !self.admit(node, sink) {
             self.start_queued(ServerId::own(node), sink);
         }
         let worker = &self.workers[node.index()];
-        if worker.must_sift && worker.is_well() {
-            self.sift(node, sink);
+        if worker.must_recheck_fit && worker.is_healthy() {
+            self.recheck_fit(node, sink);
         }
         if !self.workers[node.index()].replicas.is_empty() {
             self.schedule_replicas(node, sink);
@@ -275,8 +275,8 @@ impl World {
             self.send_back(id, &item, stopped, cause, sink);
         } else {
             item.queued = now;
-            let entrance = if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
-            self.enqueue_local(id, item, entrance);
+            let reason = if rule == Rule::Slice { EnqueueReason::Expired } else { EnqueueReason::Preempted };
+            self.enqueue_local(id, item, reason);
         }
         self.must_schedule(id.node);
     }

@@ -67,7 +67,7 @@ pub(in crate::world) struct Server {
     pub boost: TimerId,
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them beyond their requests.
-    pub lent: u32,
+    pub reserved_busy: u32,
     /// Those that are taken, but switch between tasks.
     pub switching: u32,
     /// Thousandths of busy processors, integrated over time until `metered`.
@@ -134,7 +134,7 @@ impl Server {
             share: None,
             boost: TimerId::NONE,
             last_task: None,
-            lent: 0,
+            reserved_busy: 0,
             switching: 0,
             busy: 0,
             metered: now,
@@ -144,7 +144,7 @@ impl Server {
     /// Its busy processors until `now`: thousandths times microseconds.
     #[inline]
     pub fn busy_until(&self, now: Time) -> u128 {
-        let used = if self.is_held { 0 } else { self.in_use() + self.lent - self.switching };
+        let used = if self.is_held { 0 } else { self.in_use() + self.reserved_busy - self.switching };
         self.busy + u128::from(used) * u128::from(now.since(self.metered).0)
     }
 
@@ -152,7 +152,7 @@ impl Server {
     #[inline]
     pub fn meter(&mut self, now: Time) {
         self.serve(now);
-        if self.in_use() + self.lent > 0 {
+        if self.in_use() + self.reserved_busy > 0 {
             self.busy = self.busy_until(now);
         }
         self.metered = now;

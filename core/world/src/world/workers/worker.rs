@@ -59,7 +59,7 @@ pub(in crate::world) struct Worker {
     /// When it may next return them.
     pub next_refusal: Time,
     /// True when it may hold one of those, or a task that does not fit beside its containers.
-    pub must_sift: bool,
+    pub must_recheck_fit: bool,
     /// True while its next heartbeat is pending.
     pub beating: bool,
     pub joined: Time,
@@ -119,7 +119,7 @@ impl Worker {
             undecided: false,
             refused: Vec::new(),
             next_refusal: Time::ZERO,
-            must_sift: false,
+            must_recheck_fit: false,
             beating: false,
             joined,
             left: None,
@@ -128,7 +128,7 @@ impl Worker {
     }
 
     /// True when it works on what it has.
-    pub fn is_well(&self) -> bool {
+    pub fn is_healthy(&self) -> bool {
         self.up && !self.paused && !self.removed
     }
 
@@ -247,7 +247,7 @@ impl World {
         if self.resilience.is_some() && self.is_request(item.task) {
             let Some(replica) = self.replica_for(node, item.task) else {
                 self.workers[node.index()].refused.push(*item);
-                return self.must_sift(node);
+                return self.must_recheck_fit(node);
             };
             id = replica;
         }
@@ -308,10 +308,10 @@ impl World {
     }
 
     pub(in crate::world) fn on_heartbeat_due(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        self.housekeeping -= 1;
+        self.periodic_timers -= 1;
         let worker = &mut self.workers[node.index()];
         worker.beating = false;
-        if !worker.is_well() {
+        if !worker.is_healthy() {
             return;
         }
         if self.resilience.is_some() {
@@ -329,7 +329,7 @@ impl World {
         if !self.workers[node.index()].beating {
             self.workers[node.index()].beating = true;
             self.pending.push(self.now + after, Rank::Timer, Timer::Heartbeat(node));
-            self.housekeeping += 1;
+            self.periodic_timers += 1;
         }
     }
 }

@@ -13,7 +13,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 /// The most events that are looked at, and the most lanes and stretches that are drawn.
 const REACH: u64 = 50_000;
 const LANES: usize = 32;
-const STRETCHES: usize = 300;
+const INTERVALS_MAX: usize = 300;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
@@ -143,15 +143,15 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
         label(pen, (inner.x, y), small(), left - 4.0, &model.frame.service_name(lane.service));
     }
     let now = model.frame.view.now;
-    for stretch in lives.stretches.iter().rev().take(STRETCHES) {
+    for stretch in lives.stretches.iter().rev().take(INTERVALS_MAX) {
         let (from, to) = (scale.x(stretch.start), scale.x(stretch.end.unwrap_or(now)));
         let bar = Area::new(from, plot.y + each * stretch.lane as f64, to - from, each).inset(0.0, each / 9.0);
-        draw_stretch(pen, stretch, bar);
+        draw_interval(pen, stretch, bar);
     }
     pen.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Style::line(Colour::Text, 1.0));
 }
 
-fn draw_stretch(pen: &mut SvgBuilder, stretch: &Interval, bar: Area) {
+fn draw_interval(pen: &mut SvgBuilder, stretch: &Interval, bar: Area) {
     match stretch.phase {
         Phase::Starting => pen.rect(bar, 0.0, Style::fill(stretch.colour).thin(0.3)),
         Phase::Running => pen.rect(bar, 0.0, Style::fill(stretch.colour)),

@@ -21,7 +21,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return result(&model);
     }
-    let tellers = [no_leader, no_room, node_news, rolling, failing, scaling];
+    let tellers = [no_leader, no_capacity_caption, node_event_caption, rolling, failing, scaling];
     let told = tellers.into_iter().find_map(|tell: fn(&Model) -> Option<StageCaption>| tell(&model));
     told.unwrap_or_else(|| StageCaption { said: steady(&model), more: costs(&model) })
 }
@@ -100,15 +100,16 @@ fn no_leader(model: &Model) -> Option<StageCaption> {
         .then(|| StageCaption { said: model.lang.translate(Text::AutoscaleNoLeader).to_owned(), more: steady(model) })
 }
 
-fn no_room(model: &Model) -> Option<StageCaption> {
+fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
     let (view, tally) = (&model.frame.view, model.frame.view.container_tally);
-    let homeless = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
-    let said = filled(model, Text::AutoscaleFitsNowhere, &[&tally.ready, &tally.desired, &brief(&homeless.name)]);
+    let unplaced_services = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
+    let said =
+        filled(model, Text::AutoscaleFitsNowhere, &[&tally.ready, &tally.desired, &brief(&unplaced_services.name)]);
     Some(StageCaption { said, more: ordered(model) })
 }
 
 /// A spot node that has its notice; else the last node that was ordered, came or went.
-fn node_news(model: &Model) -> Option<StageCaption> {
+fn node_event_caption(model: &Model) -> Option<StageCaption> {
     let (frame, trace) = (model.frame, model.frame.trace());
     let recent =
         || trace.until(frame.view.next).rev().take(REACH).take_while(|it| frame.view.now.since(it.at).0 <= NEWS);

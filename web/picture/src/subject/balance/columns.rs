@@ -71,7 +71,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area, 
     let workers = chosen(frame, COLUMNS.min((area.width / NARROWEST) as usize), matters);
     let fan = source.map_or(0.0, |_| if area.height < 200.0 { 12.0 } else { area.height * 0.19 });
     let (pills, all) = area.split_top(fan, 0.0).1.split_top(22.0, 3.0);
-    let all = without_rest(pen, canvas, all, workers.len());
+    let all = note_omitted(pen, canvas, all, workers.len());
     let cell = |place| all.cell(place, [workers.len(), 1], 0.0);
     let body = Area { height: all.height - feet(pen, canvas, &workers, all), ..all };
     let shape = Shape::of(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
@@ -100,7 +100,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area, 
 }
 
 /// Says how many workers are left out, in a line of its own; returns the room for the others.
-fn without_rest(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
+fn note_omitted(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
     let present = canvas.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
     if present <= drawn {
         return area;

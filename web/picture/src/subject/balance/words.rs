@@ -15,14 +15,14 @@ use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::Font;
 
 /// For how many seconds of watching news goes before decisions.
-const NEWS_SECONDS: u64 = 3;
+const CAPTION_SECONDS: u64 = 3;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
         return result(frame, lang);
     }
     let recent = Recent::of(frame);
-    let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated(NEWS_SECONDS);
+    let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated(CAPTION_SECONDS);
     let (said, more) = match (recent.news.as_ref().filter(is_fresh), recent.shown(frame)) {
         (Some(event), Some(_)) => (news(frame, lang, event), state(frame, lang, &recent)),
         (None, Some(pick)) => (Reason::of(frame, lang, pick).sentence, state(frame, lang, &recent)),

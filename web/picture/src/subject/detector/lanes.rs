@@ -15,7 +15,7 @@ use switchyard::view::WorkerView;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The most stretches of a lane; earlier ones are left blank.
-const STRETCHES: usize = 40;
+const INTERVALS_MAX: usize = 40;
 
 /// A state as it is drawn: its word, its colour, and whether that is solid.
 #[derive(Clone, Copy, PartialEq)]
@@ -96,7 +96,7 @@ fn stretches(pen: &mut SvgBuilder, canvas: &Canvas, lane: &Lane, scale: Scale, r
     let all: Vec<_> = all.collect();
     // Solid ones last: they may be so short that they are widened.
     for is_solid in [false, true] {
-        for ((from, tone), to) in all.iter().rev().take(STRETCHES).filter(|((_, tone), _)| tone.2 == is_solid) {
+        for ((from, tone), to) in all.iter().rev().take(INTERVALS_MAX).filter(|((_, tone), _)| tone.2 == is_solid) {
             let x = scale.x(*from);
             let bar = Area { x, width: (scale.x(*to) - x).max(if is_solid { 3.0 } else { 0.0 }), ..row };
             pen.rect(bar, 0.0, tone.look());

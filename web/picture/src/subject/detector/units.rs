@@ -47,7 +47,7 @@ pub fn word(state: UnitState) -> Text {
         UnitState::TakingOver => Text::DetectorTakingOver,
         UnitState::Spare => Text::Spare,
         UnitState::InRepair => Text::DetectorInRepair,
-        UnitState::AwaitsCrew => Text::DetectorNoCrew,
+        UnitState::AwaitsRepair => Text::DetectorNoCrew,
         UnitState::CommonCause => Text::DetectorCommonCause,
         _ => Text::Crashed,
     }

@@ -115,9 +115,9 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Stage
     }
     let units = units::all(frame);
     let [serving, needed] = units::serving(frame, &units);
-    let having = |state| units.iter().filter(move |unit| unit.state == state);
-    let [common, spares] = [UnitState::CommonCause, UnitState::Spare].map(|state| having(state).count());
-    let said = match (figures.up, having(UnitState::TakingOver).next()) {
+    let matching = |state| units.iter().filter(move |unit| unit.state == state);
+    let [common, spares] = [UnitState::CommonCause, UnitState::Spare].map(|state| matching(state).count());
+    let said = match (figures.up, matching(UnitState::TakingOver).next()) {
         (false, Some(unit)) => lang.fill(Text::DetectorSayTakeover, &[&brief(&unit.worker.name)]),
         (true, _) if common > 0 => lang.fill(Text::DetectorSaySurvives, &[&common.to_string(), &serving, &needed]),
         (false, _) if common > 0 => lang.fill(Text::DetectorSayCommon, &[&common.to_string()]),

@@ -8,7 +8,7 @@ use crate::chart::bars::{Bars, caption_bar};
 use crate::numbers::short;
 use crate::parts::{card, figure, heading, inside, label, small, width};
 use crate::subject::canvas::{Canvas, item};
-use crate::subject::lanes::{Past, figure_line, round_times, seconds, time, time_labels};
+use crate::subject::lanes::{Past, metric_line, round_times, seconds, time, time_labels};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::view::{Health, Outcome, Span, TaskPhase, WorkerView};
@@ -25,7 +25,7 @@ const RACE: f64 = 68.0;
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(pen, area);
-    let inner = with_figures(pen, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
+    let inner = draw_metrics(pen, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
     let (workers, body) = (&canvas.frame.view.workers, inner.split_top(inner.height - 18.0, 0.0).0);
     let tops = tops(workers, ((body.height / LANE_MIN) as usize).clamp(NODE_LANES_MAX, LANES_MAX));
     let (shown, pitch) = (&workers[..tops.len() - 1], body.height / tops[tops.len() - 1].max(1) as f64);
@@ -92,7 +92,7 @@ fn horizon(model: &Model) -> Time {
 }
 
 /// Draws the figure and the races; returns the room that is left.
-fn with_figures(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
+fn draw_metrics(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
     let (lang, view) = (model.lang, &model.frame.view);
     let [idle, all] = model.idle();
     let (name, value) = match view.over && model.done == model.total {
@@ -112,7 +112,7 @@ fn with_figures(pen: &mut SvgBuilder, model: &Model, area: Area) -> Area {
         match model.races.first() {
             Some(first) => race::draw(pen, model, first, below),
             None => {
-                item(pen, "figure", (0.0, 0.0), |pen| figure_line(pen, below, Colour::Text, [name, &value]));
+                item(pen, "figure", (0.0, 0.0), |pen| metric_line(pen, below, Colour::Text, [name, &value]));
                 notes(pen, model, below.split_top(18.0, 0.0).1);
             }
         }

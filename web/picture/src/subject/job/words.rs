@@ -13,7 +13,7 @@ use switchyard::ids::TaskId;
 use switchyard::trace::{Event, EventKind, Incident, JobEvent};
 
 /// The most stages or tasks that get a sentence each.
-const TOLD_MAX: usize = 16;
+const SENTENCES_MAX: usize = 16;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::of(frame, lang);
@@ -41,19 +41,19 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let mut sentences = vec![said, more];
     match &model.shape {
         Shape::Graph(vertices) => {
-            let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(TOLD_MAX);
+            let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(SENTENCES_MAX);
             sentences.push(lang.fill(Text::JobPathIs, &[&time(Model::critical_work(vertices))]));
             sentences.extend(
                 path.map(|(it, at)| line(&it.name, lang.translate(State::of(at.status, at.running, at.free).text()))),
             );
         }
         Shape::Stages(batch) => {
-            sentences.extend(batch.jobs.iter().flat_map(|job| &job.stages).take(TOLD_MAX).map(|it| {
+            sentences.extend(batch.jobs.iter().flat_map(|job| &job.stages).take(SENTENCES_MAX).map(|it| {
                 let done = lang.fill(Text::StageDone, &[&it.done.to_string(), &it.tasks.to_string()]);
                 line(&frame.class_name(lang, it.class), &done)
             }))
         }
-        Shape::Bag => sentences.extend(frame.view.workers.iter().take(TOLD_MAX).map(|worker| {
+        Shape::Bag => sentences.extend(frame.view.workers.iter().take(SENTENCES_MAX).map(|worker| {
             line(
                 &worker.name,
                 &worker.running.first().map_or(lang.translate(Text::Idle).to_owned(), |task| brief(&task.name)),

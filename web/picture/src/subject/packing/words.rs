@@ -55,7 +55,7 @@ fn state(model: &Model) -> String {
     model.lang.fill(Text::PackingState, &[&short(free, 1), &short(model.capacity(0), 1), &waiting])
 }
 
-fn holders<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
+fn holding_gangs<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
     model.gangs.iter().filter(|gang| !gang.holds().is_empty())
 }
 
@@ -67,20 +67,20 @@ fn holds(model: &Model, gang: &GangView) -> String {
 /// The core's search for what is stuck goes over all tasks, so it is asked only when nothing more may happen.
 fn stuck(model: &Model) -> Option<StageCaption> {
     let (lang, view) = (model.lang, &model.frame.view);
-    let is_still = view.over || view.tally.running == 0 && holders(model).count() > 1;
+    let is_still = view.over || view.tally.running == 0 && holding_gangs(model).count() > 1;
     let unfinished = is_still.then(|| model.world.progress().unfinished)?.filter(|it| it.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
         let said = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
         return view.over.then(|| StageCaption { said, more: unfinished_sentence(lang, &unfinished) });
     }
-    let mut jobs: Vec<_> = holders(model).map(GangView::job).collect();
+    let mut jobs: Vec<_> = holding_gangs(model).map(GangView::job).collect();
     jobs.order_by(Ord::cmp);
     let names: Vec<_> = jobs.iter().take(2).map(|job| brief(&model.job_name(*job))).collect();
     let names =
         if jobs.len() > 2 { lang.fill(Text::PackingJobs, &[&jobs.len().to_string()]) } else { lang.list(&names) };
-    let held = holders(model).map(|gang| gang.holds().len() as f64 * gang.demand()[0]).sum();
+    let held = holding_gangs(model).map(|gang| gang.holds().len() as f64 * gang.demand()[0]).sum();
     let values = [moment(unfinished.since), names, short(held, 1), short(model.capacity(0), 1)];
-    let more: Vec<_> = holders(model).take(3).map(|gang| holds(model, gang)).collect();
+    let more: Vec<_> = holding_gangs(model).take(3).map(|gang| holds(model, gang)).collect();
     Some(StageCaption {
         said: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
         more: more.join(" "),
@@ -125,7 +125,7 @@ fn result_of_tasks(model: &Model) -> StageCaption {
 }
 
 fn holding(model: &Model) -> Option<StageCaption> {
-    let said: Vec<_> = holders(model).take(2).map(|gang| holds(model, gang)).collect();
+    let said: Vec<_> = holding_gangs(model).take(2).map(|gang| holds(model, gang)).collect();
     (!said.is_empty())
         .then(|| StageCaption { said: said.join(" "), more: model.lang.translate(Text::PackingHoldingWhy).to_owned() })
 }

@@ -8,7 +8,7 @@ use crate::chart::line::{LineChart, Series};
 use crate::numbers::short;
 use crate::parts::{card, figure, heading, label, not_yet, small, width};
 use crate::subject::canvas::{Canvas, item};
-use crate::subject::lanes::{figure_line, round_times, time, time_labels};
+use crate::subject::lanes::{metric_line, round_times, time, time_labels};
 use crate::text::Text;
 use crate::ticks;
 use std::fmt::Write as _;
@@ -24,7 +24,7 @@ const BAR: f64 = 22.0;
 
 pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let inner = card(pen, area);
-    let inner = with_figure(pen, canvas, model, if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner });
+    let inner = draw_metric(pen, canvas, model, if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner });
     let (title, rows) = score::rows(model);
     let slots = model.few.map_or(rows.len(), |few| few.count).max(1);
     let spare = inner.height - AXIS - ROW_MIN * slots as f64;
@@ -72,18 +72,18 @@ fn table(pen: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area
         history(pen, model, row, Scale { area: Area { x: strip.x, width: strip.width, ..line }, ..scale });
         let cell = line.split_left(strip.right() - area.x + 16.0, 0.0).1;
         item(pen, &format!("row-{place}"), (cell.x, cell.middle().1), |pen| {
-            row_figure(pen, row, colour, cell.width, most)
+            row_metric(pen, row, colour, cell.width, most)
         });
     }
 }
 
 /// Draws the figure of the run; returns the room that is left.
-fn with_figure(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) -> Area {
+fn draw_metric(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) -> Area {
     let score = score::figure(model);
     let colour = if score.is_bad { Colour::Bad } else { Colour::Text };
     if canvas.is_narrow() || area.width < 800.0 && area.height >= 150.0 {
         let (rest, line) = area.split_top(area.height - 22.0, 4.0);
-        item(pen, "figure", (0.0, 0.0), |pen| figure_line(pen, line, colour, [score.name, &score.value]));
+        item(pen, "figure", (0.0, 0.0), |pen| metric_line(pen, line, colour, [score.name, &score.value]));
         return rest;
     }
     let (rest, side) = area.split_left(area.width - 204.0, 24.0);
@@ -248,7 +248,7 @@ fn side_title(pen: &mut SvgBuilder, title: &str, area: Area) {
 }
 
 /// The figure of a row, from the middle of its left edge; where there is room also as a bar, over the outline of its mark.
-fn row_figure(pen: &mut SvgBuilder, row: &Row, colour: Colour, wide: f64, most: f64) {
+fn row_metric(pen: &mut SvgBuilder, row: &Row, colour: Colour, wide: f64, most: f64) {
     let text = if row.mark.is_some() { 108.0 } else { 60.0 };
     label(pen, (8.0, 4.0), TextStyle::new(12.0, Colour::Text), wide - 6.0, &row.text);
     if wide >= 200.0 {

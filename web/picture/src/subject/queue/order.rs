@@ -1,6 +1,6 @@
 //! The order of a discipline in words: its rule, and the key that it compares.
 
-use crate::numbers::{scripted, short};
+use crate::numbers::{script_number, short};
 use crate::subject::lanes::time;
 use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, LONGEST};
@@ -58,7 +58,7 @@ impl Order {
     pub fn value(self, task: &TaskView, key: i64) -> String {
         let size = Duration(key.unsigned_abs());
         match self.measure {
-            _ if self.name == Text::ScriptKey => scripted(key),
+            _ if self.name == Text::ScriptKey => script_number(key),
             Measure::Level => time(Duration(task.since.0)),
             _ if size.0 >= LONGEST => "∞".to_owned(),
             Measure::Laxity if key < 0 => format!("−{}", time(size)),

@@ -19,7 +19,7 @@ const RETURN: f64 = 30.0;
 const CPU_BELOW: f64 = 76.0;
 /// The most blocks of all lanes that have their full size, and the width of the others.
 const FULL_MAX: usize = 18;
-const SLIM: f64 = 18.0;
+const COMPACT_HEIGHT: f64 = 18.0;
 
 /// A level of the queue, or the tasks that do I/O.
 struct Lane<'a> {
@@ -75,7 +75,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     }
     processor(pen, canvas, model, cpu);
     if is_roomy {
-        way_back(pen, model, cpu, queue);
+        return_path(pen, model, cpu, queue);
     }
 }
 
@@ -178,7 +178,11 @@ fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (f64, usize
     if sum > room && spare >= 0.0 && widths.len() == lane.entries.len() {
         return widths.iter().map(|wide| least + (wide - least) * spare / (sum - room + spare)).collect();
     }
-    let slim = if room < SLIM * lane.entries.len() as f64 + 2.0 * least { SLIM / 2.0 } else { SLIM };
+    let slim = if room < COMPACT_HEIGHT * lane.entries.len() as f64 + 2.0 * least {
+        COMPACT_HEIGHT / 2.0
+    } else {
+        COMPACT_HEIGHT
+    };
     let needs = |widths: &[f64]| widths.iter().sum::<f64>() + slim * (lane.entries.len() - widths.len()) as f64;
     while widths.len() > 1 && needs(&widths) > room {
         widths.pop();
@@ -195,7 +199,7 @@ fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (f64, usize
 /// A task, from the origin.
 fn block(pen: &mut SvgBuilder, model: &Model, task: &TaskView, [wide, high]: [f64; 2]) {
     let (colour, whole) = (model.colour(task.id, task.class), Area::new(0.0, 0.0, wide, high));
-    if wide <= SLIM {
+    if wide <= COMPACT_HEIGHT {
         return pen.rect(whole, 3.0, Style::fill(colour));
     }
     let (done, left) = (task.work.saturating_sub(task.remaining), time(task.remaining));
@@ -293,7 +297,7 @@ fn slice(pen: &mut SvgBuilder, canvas: &Canvas, task: &TaskView, area: Area) -> 
 }
 
 /// The way of the task that last lost the processor, while it waits for it again.
-fn way_back(pen: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
+fn return_path(pen: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
     let last = model.past.bars.iter().rfind(|bar| bar.stretch == TaskPhase::Run && bar.end.is_some());
     let Some(entry) = last.filter(|bar| bar.outcome == Outcome::Preempted).and_then(|bar| model.waits(bar.task)) else {
         return;

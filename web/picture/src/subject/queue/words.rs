@@ -21,7 +21,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         let [done, all] = [tally.completed, tally.arrived].map(|count| count.to_string());
         let said =
             lang.fill(Text::QueueResult, &[&done, &all, &time(model.past.now.since(Time::ZERO)), &result(&model)]);
-        return ending(frame, lang, said, row_figures(&model));
+        return ending(frame, lang, said, row_metrics(&model));
     }
     let said = latest(frame, rank)
         .map_or_else(|| lang.translate(Text::QueueNobodyYet).to_owned(), |event| describe_event(&model, &event));
@@ -46,7 +46,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     sentences.extend((!model.waiting.is_empty()).then_some(queue));
     sentences.extend((!model.blocked.is_empty()).then_some(io));
     if !frame.view.over {
-        sentences.extend([result(&model), row_figures(&model)]);
+        sentences.extend([result(&model), row_metrics(&model)]);
     }
     sentences.retain(|sentence| !sentence.is_empty());
     sentences
@@ -108,7 +108,7 @@ fn result(model: &Model) -> String {
     model.lang.fill(Text::QueueFigure, &[figure.name, &figure.value])
 }
 
-fn row_figures(model: &Model) -> String {
+fn row_metrics(model: &Model) -> String {
     let (title, rows) = rows(model);
     let each: Vec<_> = rows.iter().map(|row| format!("{} {}", brief(&row.name), row.text)).collect();
     if each.len() < 2 {

@@ -76,7 +76,7 @@ impl Reasons {
     }
 
     /// The most frequent reason.
-    pub fn chief(&self) -> Option<Failure> {
+    pub fn most_frequent(&self) -> Option<Failure> {
         let most = self.0.iter().copied().fold(0.0, f64::max);
         self.0.iter().position(|rate| *rate == most && most > 0.0).map(|place| Failure::ALL[place].0)
     }

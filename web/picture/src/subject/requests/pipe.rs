@@ -209,7 +209,7 @@ impl<'a> Pipe<'a> {
 
     /// A rate with its chief reason.
     fn loss(&self, reasons: &Reasons) -> Option<String> {
-        let reason = self.canvas.translate(failure_texts(reasons.chief()?)[0]);
+        let reason = self.canvas.translate(failure_texts(reasons.most_frequent()?)[0]);
         Some(format!("{} {reason}", per_second(reasons.sum())))
     }
 
@@ -222,7 +222,7 @@ impl<'a> Pipe<'a> {
         let fails = fails.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
         let bad = TextStyle::new(12.0, Colour::Bad).bold();
         if layer.attempts_max == 1 {
-            let is_told = layer.lost.iter().any(|lost| lost.chief() == layer.failed.chief());
+            let is_told = layer.lost.iter().any(|lost| lost.most_frequent() == layer.failed.most_frequent());
             return label(pen, (self.foot.x, y + 8.0), bad, right - self.foot.x, if is_told { "" } else { &fails });
         }
         let thick = self.thickness(layer.retried).min(if canvas.is_narrow() { 18.0 } else { high });
@@ -266,7 +266,7 @@ impl<'a> Pipe<'a> {
             (0, true) => canvas.fill(Text::RequestsAgain, &[&rate]),
             (count, _) => canvas.fill(Text::RequestsBackingOff, &[&count.to_string()]),
         };
-        let reason = layer.failed_attempts.chief();
+        let reason = layer.failed_attempts.most_frequent();
         let why = match (layer.hedge.or(layer.timeout.filter(|_| reason == Some(Failure::Timeout))), reason) {
             (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&length(wait)]),
             (None, Some(reason)) => canvas.translate(failure_texts(reason)[0]).to_owned(),

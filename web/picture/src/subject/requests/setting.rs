@@ -9,7 +9,7 @@ use switchyard::retry::{Retry, RetryPolicy};
 use switchyard::scenario::Scenario;
 
 /// The telling parameter of each policy, with its usual values; lengths of time are seconds.
-const TELLING: [(&str, &str, &[f64]); 19] = [
+const KEY_PARAMS: [(&str, &str, &[f64]); 19] = [
     ("finagle_budget", "share", &[0.0, 0.2, 0.5, 1.0]),
     ("grpc_budget", "tokens", &[2.0, 10.0, 50.0, 500.0]),
     ("envoy_budget", "percent", &[0.0, 20.0, 50.0, 100.0]),
@@ -52,7 +52,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 }
 
 fn telling<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
-    let (_, key, usual) = TELLING.iter().find(|line| line.0 == policy.key())?;
+    let (_, key, usual) = KEY_PARAMS.iter().find(|line| line.0 == policy.key())?;
     parameter(lang, path, policy, key, usual)
 }
 

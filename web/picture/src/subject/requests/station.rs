@@ -108,7 +108,7 @@ pub fn queue_words(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: A
 }
 
 /// The word for what is wrong with a worker.
-pub fn trouble(worker: &WorkerView) -> Option<Text> {
+pub fn fault_label(worker: &WorkerView) -> Option<Text> {
     match worker.health {
         Health::Up => None,
         Health::Slow => Some(Text::Slow),
@@ -124,7 +124,7 @@ pub fn servers(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area)
     let (count, columns) = (layer.nodes.len(), if layer.nodes.len() > 2 { 2 } else { 1 });
     let rows = count.div_ceil(columns).min((area.height / 18.0) as usize).clamp(1, 3);
     let shown = if count > columns * rows { columns * rows - 1 } else { count };
-    let is_first = |worker: &&WorkerView| shown == count || trouble(worker).is_some();
+    let is_first = |worker: &&WorkerView| shown == count || fault_label(worker).is_some();
     for (place, worker) in all().filter(is_first).chain(all().filter(|it| !is_first(it))).take(shown).enumerate() {
         let tile = area.cell(place, [columns, rows], 2.0);
         touchable(pen, ClickAction::Worker(worker.id), &worker.name, |pen| server(pen, canvas, layer, worker, tile));
@@ -137,8 +137,8 @@ pub fn servers(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area)
 }
 
 fn server(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerView, area: Area) {
-    let (trouble, is_busy) = (trouble(worker), !worker.running.is_empty());
-    let look = match trouble {
+    let (fault_label, is_busy) = (fault_label(worker), !worker.running.is_empty());
+    let look = match fault_label {
         Some(_) => Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5).dash("5 3"),
         None if is_busy => Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5),
         None => Style::fill(Colour::Panel).edge(Colour::Strong, 1.0),
@@ -147,11 +147,12 @@ fn server(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, worker: &WorkerV
     let title =
         (TextStyle::new(if area.height < 60.0 { 12.0 } else { 15.0 }, Colour::Text).bold(), worker.name.as_str());
     let big: f64 = if area.height < 80.0 { 12.0 } else { 24.0 };
-    let state = canvas.translate(trouble.unwrap_or(if is_busy { Text::HeatBusy } else { Text::Idle }));
-    let state = (if trouble.is_some() { TextStyle::new(big.min(16.0), Colour::Bad).bold() } else { small() }, state);
+    let state = canvas.translate(fault_label.unwrap_or(if is_busy { Text::HeatBusy } else { Text::Idle }));
+    let state =
+        (if fault_label.is_some() { TextStyle::new(big.min(16.0), Colour::Bad).bold() } else { small() }, state);
     let rate = per_second(layer.served);
     let served = [(TextStyle::new(big, Colour::Text).bold(), rate.as_str()), (small(), canvas.translate(Text::Served))];
-    match (layer.nodes.len(), trouble) {
+    match (layer.nodes.len(), fault_label) {
         (1, None) => stacked(pen, area, &[title, served[0], served[1]]),
         (1, Some(_)) => stacked(pen, area, &[title, state, served[0]]),
         _ => stacked(pen, area, &[title, state]),

@@ -2,7 +2,7 @@
 
 use super::charts::alarm_state;
 use super::model::{Layer, Model, per_second};
-use super::station::trouble;
+use super::station::fault_label;
 use crate::frame::Frame;
 use crate::numbers::{length, percent, seconds, short};
 use crate::subject::past;
@@ -67,10 +67,10 @@ impl CaptionContext<'_> {
         let costs: [&dyn ToString; 3] =
             [&short(figures.amplification, 2), &percent(figures.wasted), &seconds(figures.latency.p99)];
         let mut more = self.fill(Text::RequestsCosts, &costs);
-        if let Some(chief) = figures.failures.iter().max_by_key(|count| count.requests) {
+        if let Some(most_frequent) = figures.failures.iter().max_by_key(|count| count.requests) {
             more = self.fill(
                 Text::RequestsMostly,
-                &[&self.lang.translate(failure_texts(chief.reason)[0]), &chief.requests, &more],
+                &[&self.lang.translate(failure_texts(most_frequent.reason)[0]), &most_frequent.requests, &more],
             );
         }
         StageCaption { said, more: unfinished.map_or(more, |it| unfinished_sentence(self.lang, &it)) }
@@ -108,7 +108,7 @@ impl CaptionContext<'_> {
     fn refusal(&self) -> Option<StageCaption> {
         let places = self.model.layers.iter().flat_map(|layer| [0, 1, 2].map(|place| (layer, place)));
         let (layer, place, reason) =
-            places.filter_map(|(layer, place)| Some((layer, place, layer.lost[place].chief()?))).next()?;
+            places.filter_map(|(layer, place)| Some((layer, place, layer.lost[place].most_frequent()?))).next()?;
         // A fault, or a crowd that backs off, is the greater news.
         if place == 2 && self.fault().is_some() || place == 1 && layer.backing_off > 1 {
             return None;
@@ -139,7 +139,7 @@ impl CaptionContext<'_> {
     }
 
     fn fault(&self) -> Option<StageCaption> {
-        let (worker, state) = self.frame.view.workers.iter().find_map(|it| Some((it, trouble(it)?)))?;
+        let (worker, state) = self.frame.view.workers.iter().find_map(|it| Some((it, fault_label(it)?)))?;
         let layer = self.model.layers.iter().find(|layer| layer.nodes.contains(&worker.id))?;
         let (name, state) = (brief(&worker.name), self.lang.translate(state));
         let said = match layer.backing_off {
@@ -185,7 +185,7 @@ impl CaptionContext<'_> {
             }
             () => self.goodput(),
         };
-        let more = match layer.failed.chief() {
+        let more = match layer.failed.most_frequent() {
             Some(reason) => self.fill(
                 Text::RequestsSayFailing,
                 &[&per_second(layer.failed.sum()), &self.lang.translate(failure_texts(reason)[1])],
@@ -215,7 +215,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         }
     }
     let troubled =
-        frame.view.workers.iter().filter_map(|worker| Some(about(&worker.name, lang.translate(trouble(worker)?))));
+        frame.view.workers.iter().filter_map(|worker| Some(about(&worker.name, lang.translate(fault_label(worker)?))));
     sentences.extend(troubled.take(6));
     let alarms = frame.view.metrics.resilience.iter().flat_map(|view| &view.alarms).take(6);
     sentences.extend(alarms.map(|alarm| about(&alarm.name, lang.translate(alarm_state(alarm).0))));

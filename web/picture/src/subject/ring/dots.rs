@@ -23,14 +23,14 @@ impl Dots {
     }
 
     /// A thing in its owner's colour. One that moved is larger, and one that is not there is hollow.
-    pub fn thing(&mut self, at: (f64, f64), thing: &RingItem) {
-        match (thing.state, thing.has_moved()) {
-            (State::There, false) => self.add(at, colour(thing.to), 56),
+    pub fn draw_item(&mut self, at: (f64, f64), draw_item: &RingItem) {
+        match (draw_item.state, draw_item.has_moved()) {
+            (State::There, false) => self.add(at, colour(draw_item.to), 56),
             (State::There, true) => {
                 self.add(at, MOVED, 86);
-                self.add(at, colour(thing.to), 40);
+                self.add(at, colour(draw_item.to), 40);
             }
-            (State::Missing, false) => self.hollow(at, colour(thing.to), 70),
+            (State::Missing, false) => self.hollow(at, colour(draw_item.to), 70),
             (State::Missing, true) => self.hollow(at, MOVED, 90),
             (State::Lost, _) => self.add(at, Colour::Bad, 100),
         }

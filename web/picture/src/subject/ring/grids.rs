@@ -28,16 +28,16 @@ pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &R
     let below = y + kind.size + 4.0;
     label(pen, (area.x + x, area.y + below), TextStyle { size: kind.size.min(14.0), ..small() }, area.width - x, &note);
     let rest = area.split_top(below, kind.size).1;
-    let last = recent.shown(canvas.frame).and_then(|pick| owners.thing_of(canvas.frame, pick.task));
-    if owners.things.len() <= TILES {
+    let last = recent.shown(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
+    if owners.items.len() <= TILES {
         return tiles(pen, canvas, owners, last, rest);
     }
     let (field, foot) = rest.split_top(rest.height - 18.0, 0.0);
-    let (grid, mut dots) = (Grid::new(field, owners.things.len(), 60.0), Dots::default());
+    let (grid, mut dots) = (Grid::new(field, owners.items.len(), 60.0), Dots::default());
     let field = field.inset((field.width - grid.width()) / 2.0, 0.0);
-    owners.things.iter().enumerate().for_each(|(place, thing)| dots.thing(grid.at(field, place), thing));
+    owners.items.iter().enumerate().for_each(|(place, draw_item)| dots.draw_item(grid.at(field, place), draw_item));
     dots.draw(pen, grid.pitch);
-    if let Some(place) = last.and_then(|last| owners.things.iter().position(|it| it.number == last.number)) {
+    if let Some(place) = last.and_then(|last| owners.items.iter().position(|it| it.number == last.number)) {
         let (x, y) = grid.at(field, place);
         pen.circle(x, y, grid.pitch * 0.55, Style::line(Colour::Text, 2.0));
     }
@@ -46,10 +46,10 @@ pub fn owners(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &R
 
 /// The signs that are in use, the rarest first, as many as fit.
 fn legend(canvas: &Canvas, owners: &Owners, room: f64) -> String {
-    let has = |is: fn(&RingItem) -> bool| owners.things.iter().any(is);
+    let has = |is: fn(&RingItem) -> bool| owners.items.iter().any(is);
     let signs = [
-        (has(|thing| thing.state == State::Lost), Text::RingDotLost),
-        (has(|thing| thing.state == State::Missing), Text::RingDotMissing),
+        (has(|draw_item| draw_item.state == State::Lost), Text::RingDotLost),
+        (has(|draw_item| draw_item.state == State::Missing), Text::RingDotMissing),
         (has(RingItem::has_moved), Text::RingDotMoved),
         (true, Text::RingDotEach),
     ];
@@ -61,30 +61,37 @@ fn legend(canvas: &Canvas, owners: &Owners, room: f64) -> String {
 }
 
 fn tiles(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last: Option<&RingItem>, area: Area) {
-    let count = owners.things.len();
+    let count = owners.items.len();
     let columns =
         ((count as f64 * area.width / area.height.max(1.0) / 1.3).sqrt().round() as usize).clamp(1, count.max(1));
-    for (place, thing) in owners.things.iter().enumerate() {
+    for (place, draw_item) in owners.items.iter().enumerate() {
         let tile = area.inset(2.0, 2.0).cell(place, [columns, count.div_ceil(columns)], area.width / 60.0);
-        let is_last = last.is_some_and(|last| last.number == thing.number);
-        let look = Style::fill(if thing.state == State::Lost { Colour::Bad } else { colour(thing.to) });
-        let look = look.thin(if thing.state == State::Missing {
+        let is_last = last.is_some_and(|last| last.number == draw_item.number);
+        let look = Style::fill(if draw_item.state == State::Lost { Colour::Bad } else { colour(draw_item.to) });
+        let look = look.thin(if draw_item.state == State::Missing {
             0.04
         } else if is_last {
             0.35
         } else {
             0.16
         });
-        pen.rect(tile, 8.0, if thing.has_moved() { look.edge(MOVED, 3.0) } else { look.edge(colour(thing.to), 1.0) });
+        pen.rect(
+            tile,
+            8.0,
+            if draw_item.has_moved() { look.edge(MOVED, 3.0) } else { look.edge(colour(draw_item.to), 1.0) },
+        );
         let (to, size) =
-            (canvas.frame.node_name(thing.to), (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0));
-        let moved =
-            if thing.has_moved() { format!("{} → {to}", canvas.frame.node_name(thing.from)) } else { to.clone() };
+            (canvas.frame.node_name(draw_item.to), (tile.height / 4.0).min(tile.width / 5.0).clamp(11.0, 26.0));
+        let moved = if draw_item.has_moved() {
+            format!("{} → {to}", canvas.frame.node_name(draw_item.from))
+        } else {
+            to.clone()
+        };
         let (upper, lower) = tile.inset(0.0, tile.height / 10.0).split_top(tile.height * 0.36, 0.0);
         item(pen, &format!("thing-{place}"), (0.0, 0.0), |pen| {
-            let names = [owners.name_of(canvas.lang, thing), thing.number.to_string()];
+            let names = [owners.name_of(canvas.lang, draw_item), draw_item.number.to_string()];
             inside(pen, upper, TextStyle::new((size * 0.6).max(11.0), Colour::Text), &[&names[0], &names[1]]);
-            let kind = TextStyle::new(size, if thing.has_moved() { MOVED } else { colour(thing.to) }).bold();
+            let kind = TextStyle::new(size, if draw_item.has_moved() { MOVED } else { colour(draw_item.to) }).bold();
             inside(pen, lower, kind, &[&moved, &to]);
         });
     }
@@ -94,7 +101,7 @@ fn tiles(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last: Option<&R
 pub fn compared(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
     let even = canvas.fill(Text::RingEven, &[&percent(owners.least())]);
     let area = titled(pen, area, name(), canvas.translate(Text::RingSame), &even);
-    let own: Vec<_> = owners.things.iter().map(RingItem::has_moved).collect();
+    let own: Vec<_> = owners.items.iter().map(RingItem::has_moved).collect();
     let both = [
         (&owners.method, &own, owners.share(RingItem::has_moved)),
         (&owners.other.0, &owners.other.1, owners.other_share()),

@@ -1,6 +1,6 @@
 //! The owners of keys: where a fresh balancer of the kind in force sends each, when all nodes are idle.
 
-use super::owners::{Method, Owners, RingItem, State, THINGS, points};
+use super::owners::{ITEMS_MAX, Method, Owners, RingItem, State, points};
 use crate::frame::Frame;
 use crate::subject::balance::columns::is_ejected;
 use crate::text::Text;
@@ -84,12 +84,12 @@ impl Question {
     fn answer(&self) -> Option<Owners> {
         let Self { policy, keys, nodes } = self;
         // Rendezvous hashes every key with every node.
-        let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, THINGS) as u32);
+        let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, ITEMS_MAX) as u32);
         let other = BalancePolicy::new(METHODS[usize::from(policy.key() == METHODS[0])])?;
         let [[from, to], [other_from, other_to]] =
             [policy, &other].map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
         let circles = nodes.each_ref().map(|nodes| Circle::of(policy, nodes));
-        let thing = |(number, (from, to))| {
+        let draw_item = |(number, (from, to))| {
             let place = circles[1].as_ref().map_or(0.0, |circle| circle.place(Key::Numbered(number)));
             RingItem { number, place, from, to, state: State::There }
         };
@@ -100,7 +100,7 @@ impl Question {
         Some(Owners {
             method: Method::Balancer(policy.clone()),
             other: (Method::Balancer(other), other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect()),
-            things: (0..).zip(from.into_iter().zip(to)).map(thing).collect(),
+            items: (0..).zip(from.into_iter().zip(to)).map(draw_item).collect(),
             total: *keys as usize,
             noun: Text::RingKeys,
             members: nodes.each_ref().map(|all| all.iter().filter(|it| it.eligible).map(|it| it.id).collect()),

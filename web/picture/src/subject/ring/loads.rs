@@ -72,12 +72,12 @@ fn stack(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, worker: &Worker
     }
     for (place, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
         let block = Area::new(-wide / 2.0, -each * (place + 1) as f64, wide, each).inset(0.0, each.min(24.0) / 16.0);
-        let thing = owners.thing_of(canvas.frame, task.id);
-        let home = thing.filter(|_| owners.is_bounded()).map_or(worker.id, |thing| thing.to);
+        let draw_item = owners.item_of(canvas.frame, task.id);
+        let home = draw_item.filter(|_| owners.is_bounded()).map_or(worker.id, |draw_item| draw_item.to);
         let look = Style::fill(colour(home));
         pen.rect(block, 3.0, if home == worker.id { look } else { look.edge(MOVED, (each / 8.0).min(3.5)) });
-        if let Some(thing) = thing {
-            let names = [owners.name_of(canvas.lang, thing), thing.number.to_string()];
+        if let Some(draw_item) = draw_item {
+            let names = [owners.name_of(canvas.lang, draw_item), draw_item.number.to_string()];
             inside(pen, block, TextStyle::new(11.0, Colour::OnClass).bold(), &[&names[0], &names[1]]);
         }
     }

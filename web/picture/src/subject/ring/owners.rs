@@ -10,7 +10,7 @@ use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
 /// The most things that are drawn; of more, a sample is.
-pub const THINGS: usize = 600;
+pub const ITEMS_MAX: usize = 600;
 /// A ring with more points is not drawn as one.
 const POINTS: usize = 8_192;
 /// The colour of what moves, which no node has.
@@ -52,8 +52,8 @@ pub struct Owners {
     pub method: Method,
     /// The method that it is compared with, and whether each thing would move by that.
     pub other: (Method, Vec<bool>),
-    pub things: Vec<RingItem>,
-    /// How many things there are, of which `things` may be a sample.
+    pub items: Vec<RingItem>,
+    /// How many things there are, of which `items` may be a sample.
     pub total: usize,
     /// What things are called.
     pub noun: Text,
@@ -86,7 +86,7 @@ impl Owners {
 
     /// The share of the things that are of a kind.
     pub fn share(&self, is: impl Fn(&RingItem) -> bool) -> f64 {
-        self.things.iter().filter(|thing| is(thing)).count() as f64 / self.things.len().max(1) as f64
+        self.items.iter().filter(|draw_item| is(draw_item)).count() as f64 / self.items.len().max(1) as f64
     }
 
     /// The share that would move by the other method.
@@ -102,23 +102,23 @@ impl Owners {
 
     /// How many things a node owned, and owns.
     pub fn counts(&self, node: NodeId) -> [usize; 2] {
-        self.things.iter().fold([0, 0], |[a, b], it| [a + usize::from(it.from == node), b + usize::from(it.to == node)])
+        self.items.iter().fold([0, 0], |[a, b], it| [a + usize::from(it.from == node), b + usize::from(it.to == node)])
     }
 
     /// The key of a task, where it is one of the things.
-    pub fn thing_of(&self, frame: &Frame, task: TaskId) -> Option<&RingItem> {
+    pub fn item_of(&self, frame: &Frame, task: TaskId) -> Option<&RingItem> {
         let key = with_world(frame, |world| world.task_detail(task)?.key)?;
         let number = match &frame.session().scenario().data {
             Some(data) => switchyard::partition::shard_of(&key, data.shards),
             None => key.strip_prefix("key-")?.parse().ok()?,
         };
-        self.things.get(self.things.partition_point(|it| it.number < number)).filter(|it| it.number == number)
+        self.items.get(self.items.partition_point(|it| it.number < number)).filter(|it| it.number == number)
     }
 
-    pub fn name_of(&self, lang: Lang, thing: &RingItem) -> String {
+    pub fn name_of(&self, lang: Lang, draw_item: &RingItem) -> String {
         match self.method {
-            Method::Balancer(_) => switchyard::balance::Key::Numbered(thing.number).to_string(),
-            Method::Partitioner(_) => lang.fill(Text::RingShard, &[&thing.number.to_string()]),
+            Method::Balancer(_) => switchyard::balance::Key::Numbered(draw_item.number).to_string(),
+            Method::Partitioner(_) => lang.fill(Text::RingShard, &[&draw_item.number.to_string()]),
         }
     }
 }
@@ -144,7 +144,7 @@ pub fn with_world<T>(frame: &Frame, ask: impl FnOnce(&World) -> T) -> T {
 }
 
 pub fn colour(node: NodeId) -> Colour {
-    const INKS: [Colour; 8] = [
+    const COLOURS: [Colour; 8] = [
         Colour::Class0,
         Colour::Class3,
         Colour::Class5,
@@ -154,7 +154,7 @@ pub fn colour(node: NodeId) -> Colour {
         Colour::Term0,
         Colour::Class6,
     ];
-    INKS[node.index() % INKS.len()]
+    COLOURS[node.index() % COLOURS.len()]
 }
 
 /// Each with its spelling in a scenario, and its name.

@@ -29,19 +29,20 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let field = |place| {
         Area { x: area.x + left + 6.0, width: area.width - left - right - ways - 8.0, ..row(place) }.inset(0.0, 1.5)
     };
-    let touched = |node| owners.things.iter().filter(move |thing| thing.from == node || thing.to == node);
+    let touched = |node| owners.items.iter().filter(move |draw_item| draw_item.from == node || draw_item.to == node);
     let longest = workers.iter().map(|worker| touched(worker.id).count()).max().unwrap_or(0);
     let (grid, mut dots) = (Grid::new(field(0).inset(0.0, field(0).height * 0.08), longest, 26.0), Dots::default());
     for (place, worker) in workers.iter().enumerate() {
         if changed.contains(&worker.id) {
             pen.rect(row(place).inset(-4.0, 0.5), 6.0, Style::fill(MOVED).thin(0.1));
         }
-        let (own, node) = (|| touched(worker.id).filter(|thing| thing.to == worker.id), worker.id);
-        let kept = own().filter(|thing| !thing.has_moved());
-        let all = kept.chain(own().filter(|thing| thing.has_moved())).chain(touched(node).filter(|it| it.to != node));
-        for (cell, thing) in all.enumerate() {
+        let (own, node) = (|| touched(worker.id).filter(|draw_item| draw_item.to == worker.id), worker.id);
+        let kept = own().filter(|draw_item| !draw_item.has_moved());
+        let all =
+            kept.chain(own().filter(|draw_item| draw_item.has_moved())).chain(touched(node).filter(|it| it.to != node));
+        for (cell, draw_item) in all.enumerate() {
             let at = grid.at(field(place), cell);
-            if thing.to == node { dots.thing(at, thing) } else { dots.hollow(at, Colour::Strong, 52) }
+            if draw_item.to == node { dots.draw_item(at, draw_item) } else { dots.hollow(at, Colour::Strong, 52) }
         }
         ends(pen, canvas, owners, worker, row(place), [left, right]);
     }
@@ -55,7 +56,7 @@ fn head(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area, rows
     let hidden = owners.members[1].len().saturating_sub(rows);
     let note = match () {
         () if hidden > 0 => canvas.fill(Text::PictureMore, &[&hidden.to_string()]),
-        () if owners.things.len() < owners.total => canvas.fill(Text::RingSample, &[&owners.things.len().to_string()]),
+        () if owners.items.len() < owners.total => canvas.fill(Text::RingSample, &[&owners.items.len().to_string()]),
         () if owners.has_changed() => canvas.translate(Text::RingBeforeAfter).to_owned(),
         () => String::new(),
     };
@@ -110,7 +111,8 @@ fn flows(
         Some([(area.x, start), (out, start), (out, end), (area.x + 7.0, end)])
     };
     for (from, to) in workers.iter().flat_map(|from| workers.iter().map(move |to| (from.id, to.id))) {
-        let share = if from == to { 0.0 } else { owners.share(|thing| (thing.from, thing.to) == (from, to)) };
+        let share =
+            if from == to { 0.0 } else { owners.share(|draw_item| (draw_item.from, draw_item.to) == (from, to)) };
         if let Some(bow) = bow(from, to).filter(|_| share > 0.0) {
             pen.curve(bow, Style::line(MOVED, (0.6 + share * 30.0).min(4.0)).pale(0.6));
             pen.head(bow[2], (area.x, bow[3].1), MOVED);

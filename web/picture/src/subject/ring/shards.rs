@@ -1,6 +1,6 @@
 //! The owners of shards: where the partitioner wants each replica, and whether it is there yet.
 
-use super::owners::{Method, Owners, RingItem, State, THINGS, points, with_world};
+use super::owners::{ITEMS_MAX, Method, Owners, RingItem, State, points, with_world};
 use crate::frame::Frame;
 use crate::text::Text;
 use switchyard::ids::NodeId;
@@ -15,9 +15,10 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         let (sharding, replicas) = (world.sharding()?, usize::from(data.replicas));
         let layouts = [sharding.previous().unwrap_or(sharding.layout()), sharding.layout()];
         let members = layouts.map(|layout| layout.members().to_vec());
-        let count = u64::from(data.shards).min((THINGS.min(HASHES.checked_div(members[1].len())?) / replicas) as u64);
+        let count =
+            u64::from(data.shards).min((ITEMS_MAX.min(HASHES.checked_div(members[1].len())?) / replicas) as u64);
         let sample = || (0..count).map(|place| (place * u64::from(data.shards) / count) as u32);
-        let thing = |(number, [from, to]): (u32, [NodeId; 2])| {
+        let draw_item = |(number, [from, to]): (u32, [NodeId; 2])| {
             let state = if sharding.has(to, number) { State::There } else { State::Missing };
             let state = if sharding.is_lost(number) { State::Lost } else { state };
             RingItem { number, place: layouts[1].place(number), from, to, state }
@@ -34,7 +35,7 @@ pub fn owners(frame: &Frame) -> Option<Owners> {
         Some(Owners {
             method: Method::Partitioner(data.partitioner),
             other: (Method::Partitioner(other), would.map(|(_, [from, to])| from != to).collect()),
-            things: sample().flat_map(|shard| moves(layouts, shard, replicas)).map(thing).collect(),
+            items: sample().flat_map(|shard| moves(layouts, shard, replicas)).map(draw_item).collect(),
             total: data.shards as usize * replicas.min(members[1].len()),
             noun: if replicas > 1 { Text::RingCopies } else { Text::RingShards },
             points: layouts.map(|layout| points(layout.points())),

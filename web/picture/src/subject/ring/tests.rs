@@ -36,12 +36,12 @@ fn tasks_go_to_the_owner_that_is_drawn() {
         moments(&mut player(key), 4, |frame| {
             let owners = super::owners_of(frame).unwrap();
             for pick in Recent::of(frame).picks.iter().take(20) {
-                let Some(thing) = owners.thing_of(frame, pick.task) else { continue };
+                let Some(draw_item) = owners.item_of(frame, pick.task) else { continue };
                 let has_overflowed = owners.is_bounded() && pick.looked_at(frame).len() > 1;
-                assert_eq!(pick.node != thing.to, has_overflowed, "{key} at {}", pick.at);
+                assert_eq!(pick.node != draw_item.to, has_overflowed, "{key} at {}", pick.at);
                 let points = &owners.points[1];
-                let next = points.iter().find(|point| point.0 >= thing.place).or(points.first());
-                assert!(next.is_none_or(|point| point.1 == thing.to), "{key}");
+                let next = points.iter().find(|point| point.0 >= draw_item.place).or(points.first());
+                assert!(next.is_none_or(|point| point.1 == draw_item.to), "{key}");
                 seen += 1;
             }
         });
@@ -82,7 +82,7 @@ fn shards_arrive_as_the_trace_tells() {
             }
         }
         let owners = super::owners_of(frame).unwrap();
-        let missing = owners.things.iter().filter(|thing| thing.state == State::Missing).count();
+        let missing = owners.items.iter().filter(|draw_item| draw_item.state == State::Missing).count();
         assert_eq!((missing, owners.transfers.len()), (planned - arrived, begun - arrived));
         let drawn = Drawn::of(frame, Lang::En, DESK);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);

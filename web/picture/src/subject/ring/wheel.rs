@@ -33,10 +33,13 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
     wheel.arcs(pen, wheel.radius, band, &|step| Some(colour(*after.get(step)?)));
     let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED);
     wheel.arcs(pen, wheel.radius + band, band * 0.7, &changed);
-    let (mut dots, pitch) = (Dots::default(), band * if owners.things.len() > 120 { 0.55 } else { 0.8 });
-    let lanes = if owners.things.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
-    for (place, thing) in owners.things.iter().enumerate() {
-        dots.thing(wheel.at(thing.place, wheel.radius - band * 0.6 - pitch * (0.7 + (place % lanes) as f64)), thing);
+    let (mut dots, pitch) = (Dots::default(), band * if owners.items.len() > 120 { 0.55 } else { 0.8 });
+    let lanes = if owners.items.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
+    for (place, draw_item) in owners.items.iter().enumerate() {
+        dots.draw_item(
+            wheel.at(draw_item.place, wheel.radius - band * 0.6 - pitch * (0.7 + (place % lanes) as f64)),
+            draw_item,
+        );
     }
     dots.draw(pen, pitch);
     for (place, node) in owners.points[1].iter().filter(|_| owners.points[1].len() <= NAMED) {
@@ -44,22 +47,22 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
         pen.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
     }
     let free = wheel.radius - band - pitch * lanes as f64;
-    let last = recent.shown(canvas.frame).and_then(|pick| owners.thing_of(canvas.frame, pick.task));
+    let last = recent.shown(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     let hot = hot(canvas, owners);
-    for (thing, look) in
+    for (draw_item, look) in
         [(hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)), (last, Style::line(Colour::Text, 2.0))]
     {
-        if let Some(at) = thing.map(|thing| wheel.at(thing.place, wheel.radius)) {
+        if let Some(at) = draw_item.map(|draw_item| wheel.at(draw_item.place, wheel.radius)) {
             pen.circle(at.0, at.1, band * 0.8, look);
         }
     }
     wheel.middle(pen, canvas, owners, recent, free);
-    if let Some(thing) = last.or(owners.things.first()).filter(|_| free >= 120.0) {
+    if let Some(draw_item) = last.or(owners.items.first()).filter(|_| free >= 120.0) {
         close_up(
             pen,
             canvas,
             owners,
-            thing,
+            draw_item,
             Area::around((wheel.middle.0, wheel.middle.1 + free * 0.36), free * 1.3, 80.0),
         );
     }
@@ -73,7 +76,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, recent: &Rec
 /// The most popular key, where popularity is skewed.
 fn hot<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
     let is_skewed = canvas.frame.session().scenario().workload.iter().flat_map(|it| &it.keys).any(|it| it.skew > 0.0);
-    owners.things.first().filter(|_| is_skewed && owners.noun == Text::RingKeys)
+    owners.items.first().filter(|_| is_skewed && owners.noun == Text::RingKeys)
 }
 
 /// The owner of each step of a ring: that of the next point.
@@ -125,9 +128,10 @@ impl Wheel {
 }
 
 /// The points before and after a thing, unrolled and evenly spaced.
-fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, thing: &RingItem, area: Area) {
+fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, draw_item: &RingItem, area: Area) {
     let points = &owners.points[1];
-    let (next, count) = (points.partition_point(|point| point.0 < thing.place), if area.width < 240.0 { 3 } else { 4 });
+    let (next, count) =
+        (points.partition_point(|point| point.0 < draw_item.place), if area.width < 240.0 { 3 } else { 4 });
     let (each, y) = (area.width / count as f64, area.y + 40.0);
     for place in (0..count).rev() {
         let node = points[(next + points.len() - 1 + place) % points.len()].1;
@@ -145,6 +149,11 @@ fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, thing: &Ring
     let x = area.x + each;
     pen.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));
     arrow(pen, (x + 7.0, y - 19.0), (x + each / 2.0, y - 14.0), Colour::Text);
-    pen.text(x - 9.0, y - 15.0, TextStyle::new(12.0, Colour::Text).bold().end(), &owners.name_of(canvas.lang, thing));
+    pen.text(
+        x - 9.0,
+        y - 15.0,
+        TextStyle::new(12.0, Colour::Text).bold().end(),
+        &owners.name_of(canvas.lang, draw_item),
+    );
     label(pen, (area.middle().0, y + 28.0), small().middle(), area.width + 30.0, canvas.translate(Text::RingClockwise));
 }

@@ -75,9 +75,11 @@ fn news(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         return StageCaption { said: change(frame, lang, owners), more };
     }
     let recent = Recent::of(frame);
-    let last = recent.shown(frame).and_then(|pick| Some((pick, owners.thing_of(frame, pick.task)?)));
-    let said = match last.map(|(pick, thing)| (pick, thing, owners.name_of(lang, thing), frame.node_name(thing.to))) {
-        Some((pick, thing, key, owner)) if pick.node == thing.to && owners.noun == Text::RingKeys => {
+    let last = recent.shown(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
+    let said = match last
+        .map(|(pick, draw_item)| (pick, draw_item, owners.name_of(lang, draw_item), frame.node_name(draw_item.to)))
+    {
+        Some((pick, draw_item, key, owner)) if pick.node == draw_item.to && owners.noun == Text::RingKeys => {
             fill(Text::RingHashed, &[&key, &owner])
         }
         Some((pick, _, key, owner)) if owners.is_bounded() => {
@@ -109,8 +111,8 @@ fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
 
 /// Who owns the most and who the fewest, of a sample if that is what is drawn.
 fn spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
-    if owners.things.len() < owners.total {
-        return filled(lang, Text::RingDrawn, &[&owners.things.len()]);
+    if owners.items.len() < owners.total {
+        return filled(lang, Text::RingDrawn, &[&owners.items.len()]);
     }
     let counts = || owners.members[1].iter().map(|node| (owners.counts(*node)[1], *node));
     let ((most, first), (fewest, last)) = counts().max().zip(counts().min()).unwrap_or_default();

@@ -143,19 +143,19 @@ impl World {
     }
 
     /// The services of the containers on these nodes that the scheduler would find no other node for, one for each container.
-    pub(in crate::world) fn homeless(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
+    pub(in crate::world) fn unplaced_services(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
         let census = Census::of(self.controls[control.index()].ledger.containers(), &self.setup.services);
-        let (mut spots, mut homeless) = (Spots::of(self, control, &census, nodes), Vec::new());
+        let (mut spots, mut unplaced_services) = (Spots::of(self, control, &census, nodes), Vec::new());
         for (_, record) in census.containers.iter() {
             let moves = record.is_wanted() && !census.setup[record.service.index()].is_daemon();
             if moves
                 && record.holds().is_some_and(|node| nodes.contains(&node))
                 && spots.choose(&census, (record.service, record.version, 0)).0.is_none()
             {
-                homeless.push(record.service);
+                unplaced_services.push(record.service);
             }
         }
-        homeless
+        unplaced_services
     }
 
     /// Services that came to where they are to be, and nodes that are empty as they are to be.

@@ -16,7 +16,7 @@ use switchyard_trace::trace::PolicyFamily;
 const LONG: Duration = Duration::SECOND;
 
 #[derive(Clone)]
-pub(in crate::world) struct Lapse {
+pub(in crate::world) struct NotServing {
     /// As it was when the lapse began.
     pub dispatcher: Dispatcher,
     /// The balancer and the predictor in force then.
@@ -26,7 +26,7 @@ pub(in crate::world) struct Lapse {
     pub since: Time,
 }
 
-impl Lapse {
+impl NotServing {
     pub fn choices(ledger: &Ledger) -> [Option<u16>; 2] {
         [PolicyFamily::Balance, PolicyFamily::Predict].map(|family| ledger.policy(family))
     }
@@ -46,31 +46,35 @@ impl World {
             return Some((control, &self.controls[control.index()].dispatcher));
         }
         let replicas = self.controls.iter().zip(0..).filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
-        let lapses = replicas.filter(|(_, it)| it.is_well()).filter_map(|(id, it)| Some((id, it.lapse.as_deref()?)));
-        lapses.max_by_key(|(_, lapse)| lapse.term).map(|(id, lapse)| (ReplicaId(id), &lapse.dispatcher))
+        let lapses =
+            replicas.filter(|(_, it)| it.is_healthy()).filter_map(|(id, it)| Some((id, it.not_serving.as_deref()?)));
+        lapses
+            .max_by_key(|(_, not_serving)| not_serving.term)
+            .map(|(id, not_serving)| (ReplicaId(id), &not_serving.dispatcher))
     }
 }
 
 impl ControlNode {
     /// A heartbeat arrived at a node that does not serve.
-    pub fn hear_in_lapse(&mut self, worker: NodeId, now: Time) {
-        let lapse = self.replica.as_mut().and_then(|replica| replica.lapse.as_mut());
-        if let Some(member) = lapse.and_then(|lapse| lapse.dispatcher.members.get_mut(worker.index())) {
+    pub fn on_heartbeat_while_not_serving(&mut self, worker: NodeId, now: Time) {
+        let not_serving = self.replica.as_mut().and_then(|replica| replica.not_serving.as_mut());
+        if let Some(member) = not_serving.and_then(|not_serving| not_serving.dispatcher.members.get_mut(worker.index()))
+        {
             member.last_heard = now;
         }
     }
 
     /// Gives the dispatcher, just made from the ledger, what the ledger does not hold.
-    pub fn end_lapse(&mut self, now: Time) {
+    pub fn resume_serving(&mut self, now: Time) {
         let Some(replica) = &mut self.replica else { return };
-        let Some(lapse) = replica.lapse.take() else { return };
-        let Lapse { dispatcher: before, choices, term, since } = *lapse;
+        let Some(not_serving) = replica.not_serving.take() else { return };
+        let NotServing { dispatcher: before, choices, term, since } = *not_serving;
         let dispatcher = &mut self.dispatcher;
         let deaf = Some(now.since(since)).filter(|length| *length > LONG).unwrap_or_default();
         for (member, before) in dispatcher.members.iter_mut().zip(&before.members) {
             member.last_heard = (before.last_heard + deaf).min(now);
         }
-        if term == replica.leadership && choices == Lapse::choices(&self.ledger) {
+        if term == replica.leadership && choices == NotServing::choices(&self.ledger) {
             let Dispatcher { balancer, predictor, rng, .. } = before;
             (dispatcher.balancer, dispatcher.predictor, dispatcher.rng) = (balancer, predictor, rng);
         }

@@ -2,7 +2,7 @@
 
 use crate::browser;
 use js_sys::{Object, Reflect};
-use switchyard_picture::embed::talk::{Order, order};
+use switchyard_picture::embed::host_messages::{Order, order};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
 

@@ -6,7 +6,7 @@ use crate::answer::{Answer, numbers};
 use switchyard_base::clock::Time;
 
 /// What is told of each job, in ticks.
-struct Figures {
+struct JobMetrics {
     response: f64,
     turnaround: f64,
     wait: f64,
@@ -25,7 +25,7 @@ pub(super) struct AnswerFormat {
     pub scale: f64,
 }
 
-pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, telling: AnswerFormat) -> Answer {
+pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: AnswerFormat) -> Answer {
     let bars = chart.merged();
     let mut first_and_last = vec![(Time::NEVER, Time::ZERO); jobs.len()];
     for bar in &bars {
@@ -33,22 +33,22 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, telling: Answ
         *first = (*first).min(bar.start);
         *last = (*last).max(bar.end);
     }
-    let ticks = |time: Time| time.as_secs_f64() / telling.scale;
-    let figures = jobs.iter().zip(&first_and_last).map(|(job, span)| figures_of(job, ticks(span.0), ticks(span.1)));
+    let ticks = |time: Time| time.as_secs_f64() / format.scale;
+    let figures = jobs.iter().zip(&first_and_last).map(|(job, span)| metrics_of(job, ticks(span.0), ticks(span.1)));
     let figures: Vec<_> = figures.collect();
-    let mean = |of: fn(&Figures) -> f64| figures.iter().map(of).sum::<f64>() / figures.len() as f64;
+    let mean = |of: fn(&JobMetrics) -> f64| figures.iter().map(of).sum::<f64>() / figures.len() as f64;
     let row = |bar: &Bar| {
         let id = jobs[order[bar.task.index()]].id.clone();
         let mut row = vec![Answer::Number(ticks(bar.start)), Answer::Number(ticks(bar.end)), Answer::Given(id)];
         // Programs that tell levels number them from the lowest.
-        row.extend(telling.levels.map(|levels| Answer::Number((levels - 1 - bar.level) as f64)));
+        row.extend(format.levels.map(|levels| Answer::Number((levels - 1 - bar.level) as f64)));
         Answer::List(row)
     };
-    let completion = |(job, figures): (&Job, &Figures)| job.weight.given * figures.finish;
-    let sum = telling.weighted.then(|| jobs.iter().zip(&figures).map(completion).sum());
+    let completion = |(job, figures): (&Job, &JobMetrics)| job.weight.given * figures.finish;
+    let sum = format.weighted.then(|| jobs.iter().zip(&figures).map(completion).sum());
     let sum = sum.map(|sum| ("sum_weighted_completion", Answer::Number(sum)));
-    let told = |key: &&str| telling.levels.is_none() || !["wait", "slowdown"].contains(key);
-    let per_job = |(job, figures): (&Job, &Figures)| per_job(job, figures, told);
+    let told = |key: &&str| format.levels.is_none() || !["wait", "slowdown"].contains(key);
+    let per_job = |(job, figures): (&Job, &JobMetrics)| per_job(job, figures, told);
     let avg = [
         ("response", mean(|job| job.response)),
         ("turnaround", mean(|job| job.turnaround)),
@@ -67,10 +67,10 @@ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, telling: Answ
 }
 
 /// `first` and `last`: when it first ran and when it was done, in ticks.
-fn figures_of(job: &Job, first: f64, last: f64) -> Figures {
+fn metrics_of(job: &Job, first: f64, last: f64) -> JobMetrics {
     let (arrival, length) = (job.arrival.as_secs_f64(), job.length.as_secs_f64());
     let turnaround = last - arrival;
-    Figures {
+    JobMetrics {
         response: first - arrival,
         turnaround,
         wait: (turnaround - length).max(0.0),
@@ -79,7 +79,7 @@ fn figures_of(job: &Job, first: f64, last: f64) -> Figures {
     }
 }
 
-fn per_job(job: &Job, figures: &Figures, told: impl Fn(&&str) -> bool) -> Answer {
+fn per_job(job: &Job, figures: &JobMetrics, told: impl Fn(&&str) -> bool) -> Answer {
     let fields = [
         ("response", figures.response),
         ("turnaround", figures.turnaround),

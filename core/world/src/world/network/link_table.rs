@@ -1,4 +1,4 @@
-//! A hash table from a sender and a receiver to the number of their way.
+//! A hash table from a sender and a receiver to the index of their link.
 //!
 //! It has open addressing and never removes a key. The library's table is 4 times the code, which a page has to fetch.
 
@@ -56,15 +56,15 @@ impl DirectedLinks {
 
     /// Gives a new key the next number.
     pub fn add(&mut self, LinkKey(ends): LinkKey) -> u32 {
-        let (way, size) = (self.len, self.table.len());
+        let (link_index, size) = (self.len, self.table.len());
         self.len += 1;
         if 2 * self.len as usize > size {
             let old = std::mem::replace(&mut self.table, vec![(VACANT, 0); 2 * size]);
             self.shift -= 1;
             old.into_iter().filter(|(key, _)| *key != VACANT).for_each(|entry| self.put(entry));
         }
-        self.put((ends, way));
-        way
+        self.put((ends, link_index));
+        link_index
     }
 
     fn put(&mut self, entry: (u64, u32)) {
@@ -79,7 +79,7 @@ impl DirectedLinks {
         let mut place = (ends.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> self.shift) as usize;
         loop {
             match self.table[place] {
-                (key, way) if key == ends => return Ok(way),
+                (key, link_index) if key == ends => return Ok(link_index),
                 (VACANT, _) => return Err(place),
                 _ => place = (place + 1) & (self.table.len() - 1),
             }
@@ -94,14 +94,17 @@ mod tests {
     #[test]
     fn every_way_keeps_its_number_and_its_direction() {
         let pairs = || (0..3_000).map(|n| (Site::Worker(NodeId(n / 3)), Site::Control(ReplicaId((n % 3) as u8))));
-        let mut ways = DirectedLinks::new();
+        let mut indices = DirectedLinks::new();
         for (number, (from, to)) in (0..).zip(pairs()) {
             assert_eq!(LinkKey::of(from, to).sites(), [from, to]);
-            assert_eq!(ways.get(LinkKey::of(from, to)), None);
-            assert_eq!(ways.add(LinkKey::of(from, to)), number);
+            assert_eq!(indices.get(LinkKey::of(from, to)), None);
+            assert_eq!(indices.add(LinkKey::of(from, to)), number);
         }
         for (number, (from, to)) in (0..).zip(pairs()) {
-            assert_eq!([LinkKey::of(from, to), LinkKey::of(to, from)].map(|ends| ways.get(ends)), [Some(number), None]);
+            assert_eq!(
+                [LinkKey::of(from, to), LinkKey::of(to, from)].map(|ends| indices.get(ends)),
+                [Some(number), None]
+            );
         }
     }
 }

@@ -23,7 +23,7 @@ use web_sys::{Element, PointerEvent};
 use yew::{Component, Context, Html, html};
 
 /// How long something has to be pointed at, in milliseconds.
-const REST_MS: u32 = 350;
+const HOVER_MS: u32 = 350;
 /// How far back the last decision about something is looked for, in events.
 const LOOK_BACK: usize = 6_000;
 /// About how large the card is, in pixels.
@@ -52,14 +52,14 @@ pub struct Spot {
 }
 
 /// The card.
-pub struct Peek {
+pub struct Tooltip {
     over: Option<Spot>,
     shown: bool,
     rest: Option<Timeout>,
     _listeners: Vec<EventListener>,
 }
 
-impl Component for Peek {
+impl Component for Tooltip {
     type Message = Msg;
     type Properties = Scene;
 
@@ -74,7 +74,7 @@ impl Component for Peek {
                     return false;
                 }
                 let link = cx.link().clone();
-                self.rest = Some(Timeout::new(REST_MS, move || link.send_message(Msg::Rest)));
+                self.rest = Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::Rest)));
                 self.over = Some(spot);
                 std::mem::take(&mut self.shown)
             }
@@ -242,7 +242,7 @@ fn is_about(event: &Event, subject: Selected) -> bool {
 }
 
 /// Follows the pointer and the focus over the whole page.
-fn listeners(cx: &Context<Peek>) -> Vec<EventListener> {
+fn listeners(cx: &Context<Tooltip>) -> Vec<EventListener> {
     let Some(document) = browser::document() else { return Vec::new() };
     let listen = |name: &'static str, message: fn(&web_sys::Event) -> Msg| {
         let link = cx.link().clone();
@@ -276,7 +276,7 @@ fn over(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
         let shape = element.get_bounding_client_rect();
         (shape.right(), shape.bottom())
     });
-    let there = element.closest("#yard-there").is_ok_and(|yard| yard.is_some());
+    let there = element.closest("#yard-there").is_ok_and(|scene_view| scene_view.is_some());
     let lane =
         element.closest(".protocol").ok().flatten().and_then(|lane| lane.get_attribute("data-lane")?.parse().ok());
     Msg::Over(Spot { words, term, side: lane.map_or(if there { Side::There } else { Side::Here }, Side::Lane), x, y })
