@@ -137,7 +137,7 @@ fn try_picture(scenario: Scenario) {
         for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {
             let mut pen = SvgBuilder::new(ColourScheme::Light);
             (picture.draw)(&mut pen, &Canvas::new(&frame, lang, size));
-            let said = (picture.caption)(&frame, lang).said + &(picture.describe)(&frame, lang).concat();
+            let said = (picture.caption)(&frame, lang).text + &(picture.describe)(&frame, lang).concat();
             assert!(!pen.finish(size, Colour::Stage, "en", "", &said).contains("NaN"), "{said}");
         }
     };

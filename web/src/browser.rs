@@ -163,7 +163,7 @@ pub fn now_ms() -> f64 {
 }
 
 /// A moment, in milliseconds since 1970: as people who speak the language of this tag read it, and as machines do.
-pub fn moment(ms: u64, tag: &str) -> (String, String) {
+pub fn date_and_time(ms: u64, tag: &str) -> (String, String) {
     let date = Date::new(&JsValue::from_f64(ms as f64));
     let style = Object::new();
     for part in ["dateStyle", "timeStyle"] {

@@ -189,7 +189,7 @@ struct Builder<'a> {
     anchors: Vec<Anchored<'a>>,
     values: u32,
     /// The most values.
-    most: u32,
+    max: u32,
 }
 
 struct Anchored<'a> {
@@ -202,8 +202,8 @@ struct Anchored<'a> {
 }
 
 impl<'a> Builder<'a> {
-    fn new(text: &'a str, most: u32, dialect: Dialect) -> Self {
-        Self { text, parser: parser(text), dialect, anchors: Vec::new(), values: 0, most }
+    fn new(text: &'a str, max: u32, dialect: Dialect) -> Self {
+        Self { text, parser: parser(text), dialect, anchors: Vec::new(), values: 0, max }
     }
 
     fn documents(mut self) -> Result<Vec<Node<'a>>, ReadError> {
@@ -365,8 +365,8 @@ impl<'a> Builder<'a> {
 
     fn count(&mut self, more: u32, mark: Mark) -> Result<(), ReadError> {
         self.values = self.values.saturating_add(more);
-        match self.values > self.most {
-            true => Err(ReadError::at(mark, format!("more than {} values", self.most))),
+        match self.values > self.max {
+            true => Err(ReadError::at(mark, format!("more than {} values", self.max))),
             false => Ok(()),
         }
     }

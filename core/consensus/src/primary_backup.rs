@@ -75,7 +75,7 @@ pub struct PrimaryBackup<C, S> {
     /// The end of the log at the last ping: what is unacknowledged of it at the next is sent again.
     overdue: Index,
     /// The commit index that backups were told last.
-    told: Index,
+    announced_commit: Index,
     waiting: Waiting,
 }
 
@@ -105,7 +105,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             serving: false,
             synced: ReplicaSet::EMPTY,
             acks: Acks::default(),
-            told: Index::ZERO,
+            announced_commit: Index::ZERO,
             waiting: Waiting::default(),
         };
         match node.is_service() {

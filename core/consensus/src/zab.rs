@@ -150,7 +150,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
 
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, self.status().role) {
-            (Timer::Failure, role) if role != Role::Leader => self.look(out),
+            (Timer::Failure, role) if role != Role::Leader => self.start_election(out),
             (Timer::Settle, Role::PreCandidate) => self.on_settled(out),
             (Timer::Heartbeat, Role::PreCandidate) => self.broadcast_vote(out),
             (Timer::Heartbeat, Role::Leader) => self.ping(out),

@@ -78,7 +78,7 @@ impl Canvas {
     /// The same over lines, which it hides.
     pub fn tag(&mut self, places: &[(f64, f64)], font: Font, colour: Colour, text: &str) -> bool {
         let Some(area) = self.place(places, font, text) else { return false };
-        self.pen.rect(area, 3.0, Style::fill(self.paper).pale(0.9));
+        self.pen.rect(area, 3.0, Style::fill(self.paper).opacity(0.9));
         self.centred(area.middle(), font, colour, text);
         self.take(area);
         true

@@ -48,7 +48,7 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let shown: Vec<_> = (0..curve.len()).filter(|&place| is_shown(place)).collect();
     let points: Vec<_> = shown.iter().map(|&place| point(&curve[place])).collect();
     let outline = [&points[..], &[(axis.right, BOTTOM), (points[0].0, BOTTOM)]].concat();
-    pen.polyline(&outline, Style::fill(Colour::Accent).pale(0.12));
+    pen.polyline(&outline, Style::fill(Colour::Accent).opacity(0.12));
     if let Some(turn) = turn {
         pen.part("line", |pen| draw_turn(pen, &curve[turn], &axis, clock));
     }

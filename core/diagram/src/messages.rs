@@ -163,7 +163,7 @@ impl Diagram<'_> {
         let to = self.layout.heights.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
         let (area, colour) = (Area::new(x - 4.0, from, 8.0, to - from), Colour::of(span.tone));
         pen.rect(area, 1.0, Style::fill(Colour::Panel));
-        pen.rect(area, 1.0, Style::fill(colour).pale(0.22));
+        pen.rect(area, 1.0, Style::fill(colour).opacity(0.22));
         pen.rect(area, 1.0, notes::outline(Style::default(), span.tone));
     }
 

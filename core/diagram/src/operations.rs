@@ -93,7 +93,7 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     let line = scene.line.filter(|line| *line <= scene.window.1);
     let end = line.map_or(right, |line| scene.axis.x(line));
 
-    pen.rect(Area::new(end, plan.top, right - end, floor - plan.top), 0.0, Style::fill(Colour::Text).pale(0.06));
+    pen.rect(Area::new(end, plan.top, right - end, floor - plan.top), 0.0, Style::fill(Colour::Text).opacity(0.06));
     for (&client, &y) in scene.rows.iter().zip(&plan.rows) {
         pen.polyline(&[(left, y), (right, y)], Style::line(Colour::Line, 1.0));
         pen.text((0.0, y), ROW_FONT, Colour::Text, &ROW_FONT.cut(&case.words.row(client), left - 8.0));
@@ -163,7 +163,7 @@ fn draw_guide_lines(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
         let bar = &scene.bars[point.bar];
         if plan.points.len() <= 24 || bars::changes(case.words.operation(bar.operation)) {
             let look =
-                Style::line(Colour::Strong, 1.0).dash("2 3").pale(if plan.points.len() <= 24 { 1.0 } else { 0.5 });
+                Style::line(Colour::Strong, 1.0).dash("2 3").opacity(if plan.points.len() <= 24 { 1.0 } else { 0.5 });
             pen.polyline(&[(point.x, bar.area.bottom()), (point.x, plan.bottom + 2.0)], look);
         }
     }

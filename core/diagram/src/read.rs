@@ -94,10 +94,10 @@ fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
     let lines: usize = json.split_inclusive('\n').take(cause.line().saturating_sub(1)).map(str::len).sum();
     let message = cause.to_string();
     let message = message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message);
-    error(place_in(json, start, lines + cause.column().saturating_sub(1)), tidy(message))
+    error(place_in(json, start, lines + cause.column().saturating_sub(1)), sanitised(message))
 }
 
 /// A file's words, short and without control characters.
-fn tidy(text: &str) -> String {
+fn sanitised(text: &str) -> String {
     switchyard_text::shortened(text.trim(), TEXT_MAX).replace(char::is_control, " ")
 }

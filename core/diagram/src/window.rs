@@ -14,7 +14,7 @@ pub(crate) struct Budget {
     /// Of a longer one, so many are shown.
     pub part: usize,
     /// A window that was asked for may hold so many.
-    pub most: usize,
+    pub max: usize,
 }
 
 impl Budget {
@@ -29,7 +29,7 @@ impl Budget {
         if let Some((one, other)) = asked {
             let (from, to) = (one.min(other).clamp(whole.0, whole.1), one.max(other).clamp(whole.0, whole.1));
             let (first, end) = (before(from), up_to(to));
-            let excess = (end - first).saturating_sub(self.most);
+            let excess = (end - first).saturating_sub(self.max);
             return if excess == 0 {
                 (from, to)
             } else {

@@ -27,7 +27,7 @@ mod variables;
 
 use super::assumed;
 use super::quantity::bytes;
-use super::tree::{each, entries, field, labels, misfit, need, note_others, read, text as word};
+use super::tree::{each, entries, field, labels, need, note_others, read, text as word, unexpected};
 use super::{FileLoader, Imported};
 use files::Files;
 use project::Project;
@@ -243,6 +243,6 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
             Ok(named(name.to_owned()))
         }
         Value::Map(_) => Err(ReadError::at(node.mark, "this service has neither an image nor a build")),
-        _ => Err(misfit(node, "a map of a service's settings")),
+        _ => Err(unexpected(node, "a map of a service's settings")),
     }
 }

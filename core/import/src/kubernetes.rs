@@ -41,7 +41,7 @@ mod live;
 mod creation;
 mod rules;
 
-use super::tree::{Ignored, each, misfit, read};
+use super::tree::{Ignored, each, read, unexpected};
 use super::{Imported, assumed};
 use admission::Admission;
 use object::{Key, Object};
@@ -291,7 +291,7 @@ fn priority(node: &Node) -> Result<i32, ReadError> {
         Value::Negative(value) => i32::try_from(value).ok(),
         _ => None,
     };
-    value.ok_or_else(|| misfit(node, "a whole number of 32 bits"))
+    value.ok_or_else(|| unexpected(node, "a whole number of 32 bits"))
 }
 
 /// Reads a list of objects.

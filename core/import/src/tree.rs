@@ -25,7 +25,7 @@ impl Ignored {
     }
 }
 
-pub fn misfit(node: &Node, expected: &str) -> ReadError {
+pub fn unexpected(node: &Node, expected: &str) -> ReadError {
     let found = match &node.value {
         Value::Null => "nothing".to_owned(),
         Value::Bool(value) => value.to_string(),
@@ -44,7 +44,7 @@ pub fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadError> 
     match &node.value {
         Value::Map(pairs) => Ok(pairs),
         Value::Null => Ok(&[]),
-        _ => Err(misfit(node, "a map")),
+        _ => Err(unexpected(node, "a map")),
     }
 }
 
@@ -53,7 +53,7 @@ pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
     match &node.value {
         Value::List(items) => Ok(items),
         Value::Null => Ok(&[]),
-        _ => Err(misfit(node, "a list")),
+        _ => Err(unexpected(node, "a list")),
     }
 }
 
@@ -74,13 +74,13 @@ pub fn text(node: &Node) -> Result<String, ReadError> {
         Value::Unsigned(value) => Ok(value.to_string()),
         Value::Negative(value) => Ok(value.to_string()),
         Value::Real(value) => Ok(value.to_string()),
-        _ => Err(misfit(node, "text")),
+        _ => Err(unexpected(node, "text")),
     }
 }
 
 /// A whole number from 0 to `most`.
 pub fn whole(node: &Node, most: u32) -> Result<u32, ReadError> {
-    let expected = || misfit(node, &format!("a whole number from 0 to {most}"));
+    let expected = || unexpected(node, &format!("a whole number from 0 to {most}"));
     let value = match &node.value {
         Value::Unsigned(value) => *value,
         Value::Real(value) if *value >= 0.0 && *value == f64::from(*value as u32) => *value as u64,
@@ -93,7 +93,7 @@ pub fn whole(node: &Node, most: u32) -> Result<u32, ReadError> {
 pub fn flag(node: &Node) -> Result<bool, ReadError> {
     match node.value {
         Value::Bool(value) => Ok(value),
-        _ => Err(misfit(node, "true or false")),
+        _ => Err(unexpected(node, "true or false")),
     }
 }
 

@@ -89,7 +89,7 @@ impl Family for Admit {
 
 const RATE: Param = Param::real("rate", 1e-6, 1e9, 100.0, "Long-term rate, in attempts per second.");
 
-fn unless(refused: bool, reason: Failure) -> Result<f64, Failure> {
+fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {
     if refused { Err(reason) } else { Ok(0.0) }
 }
 

@@ -113,13 +113,13 @@ impl Scenario {
         let regions = Regions::of(self);
         self.check_network(&regions)?;
         self.check_policies()?;
-        let room = LargestNodes::of(self);
+        let largest = LargestNodes::of(self);
         let mut tasks = 0;
         for (place, source) in self.workload.iter().enumerate() {
-            source.check(self, &room, &regions, &mut tasks).map_err(|p| p.within(place).within("workload"))?;
+            source.check(self, &largest, &regions, &mut tasks).map_err(|p| p.within(place).within("workload"))?;
         }
         if let Some(spec) = &self.batch {
-            batch::check(self, spec, &room, &regions)?;
+            batch::check(self, spec, &largest, &regions)?;
         }
         let classes = self.classes().len();
         if classes > SOURCES {
@@ -129,7 +129,7 @@ impl Scenario {
         self.check_graph()?;
         self.check_faults()?;
         resilience::check(self, &names)?;
-        let steps = |steps| script::check(self, steps, (names.clone(), controls.clone()), &room, &regions, tasks);
+        let steps = |steps| script::check(self, steps, (names.clone(), controls.clone()), &largest, &regions, tasks);
         steps(&self.script).map_err(|problem| problem.within("script"))?;
         for (place, alarm) in self.alarms.iter().enumerate() {
             steps(&alarm.then).map_err(|problem| problem.within("then").within(place).within("alarms"))?;

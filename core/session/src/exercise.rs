@@ -219,7 +219,7 @@ impl Exercise {
             let over = world.run_some(Time::NEVER, 1, &mut watch);
             // Before the inputs may begin, nothing counts.
             if world.next_seq() > before {
-                self.look(&world, watch.happened, &mut grade);
+                self.check_goals(&world, watch.happened, &mut grade);
             }
             if over {
                 break;
@@ -246,7 +246,7 @@ impl Exercise {
         }
     }
 
-    fn look(&self, world: &World, happened: EventCategories, grade: &mut Grade) {
+    fn check_goals(&self, world: &World, happened: EventCategories, grade: &mut Grade) {
         if let Some(next) = self.reach.get(grade.reached.len())
             && next.holds(world, happened)
         {

@@ -57,7 +57,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let figures = match case.optional("simulate")? {
         Some(run) => simulate::measure(case, &station, &run),
-        None => station.figures().map_err(|message| case.problem_at("params", message)),
+        None => station.metrics().map_err(|message| case.problem_at("params", message)),
     };
     Ok(Answer::Record(vec![("expect", figures?)]))
 }
@@ -148,7 +148,7 @@ impl Station {
         }
     }
 
-    fn figures(&self) -> Result<Answer, String> {
+    fn metrics(&self) -> Result<Answer, String> {
         Ok(match self {
             Self::Markov { arrival_rate, service_rate, single: true, .. } => {
                 formula::one_server(*arrival_rate, *service_rate)

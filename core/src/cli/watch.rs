@@ -93,16 +93,16 @@ impl Watch {
 
     /// Waits until the run may go to the next moment at which it is looked at, and tells that moment.
     pub fn next_look(&self) -> Option<Time> {
-        let due = self.history.iter().map(History::due).chain(self.live.iter().map(Live::due)).min()?;
+        let due = self.history.iter().map(History::next_sample).chain(self.live.iter().map(Live::next_sample)).min()?;
         self.live.iter().for_each(|live| live.wait_for(due));
         Some(due)
     }
 
-    pub fn look(&mut self, world: &World) {
-        if let Some(history) = self.history.as_mut().filter(|history| history.due() <= world.now()) {
+    pub fn sample(&mut self, world: &World) {
+        if let Some(history) = self.history.as_mut().filter(|history| history.next_sample() <= world.now()) {
             history.add(world);
         }
-        if let Some(live) = self.live.as_mut().filter(|live| live.due() <= world.now()) {
+        if let Some(live) = self.live.as_mut().filter(|live| live.next_sample() <= world.now()) {
             live.publish(families::text(&self.origin, world));
         }
     }

@@ -49,7 +49,7 @@ struct ViewSettings {
 
 /// What is on the screen.
 struct Seen {
-    look: ViewSettings,
+    view_settings: ViewSettings,
     /// Without its drawing.
     shown: Shown,
     drawing: Option<Rc<Drawing>>,
@@ -206,15 +206,15 @@ impl Component for Lab {
 }
 
 impl Lab {
-    fn request_view(&mut self, cx: &Context<Self>, look: ViewSettings) {
-        self.requested = look;
+    fn request_view(&mut self, cx: &Context<Self>, view_settings: ViewSettings) {
+        self.requested = view_settings;
         self.error = None;
         self.ask(cx);
     }
 
-    fn draw_options(&self, look: &ViewSettings) -> DrawOptions {
-        let Query { view, consistency, key } = look.query.clone();
-        let (window, width, language) = (look.window, self.width, self.language);
+    fn draw_options(&self, view_settings: &ViewSettings) -> DrawOptions {
+        let Query { view, consistency, key } = view_settings.query.clone();
+        let (window, width, language) = (view_settings.window, self.width, self.language);
         DrawOptions { consistency, view, key, window, width, language, theme: Theme::Page }
     }
 
@@ -224,9 +224,9 @@ impl Lab {
 
     fn ask(&mut self, cx: &Context<Self>) {
         if self.pending.is_none() {
-            let (look, options) = (self.requested.clone(), self.draw_options(&self.requested));
-            self.connection(cx).ask(&Request::Show(options.clone()), &look.source);
-            self.pending = Some((look, options));
+            let (view_settings, options) = (self.requested.clone(), self.draw_options(&self.requested));
+            self.connection(cx).ask(&Request::Show(options.clone()), &view_settings.source);
+            self.pending = Some((view_settings, options));
         }
     }
 
@@ -254,29 +254,29 @@ impl Lab {
             }
             _ => return,
         };
-        let (look, options) =
+        let (view_settings, options) =
             self.pending.take().unwrap_or_else(|| (self.requested.clone(), self.draw_options(&self.requested)));
-        let outdated = look != self.requested;
+        let outdated = view_settings != self.requested;
         let redraw = outcome.is_ok() && options != self.draw_options(&self.requested);
         match outcome {
             _ if outdated => {}
-            Ok(shown) => self.show(look, shown),
-            Err(error) => self.refuse(look.origin, error),
+            Ok(shown) => self.show(view_settings, shown),
+            Err(error) => self.refuse(view_settings.origin, error),
         }
         if outdated || redraw {
             self.ask(cx);
         }
     }
 
-    fn show(&mut self, look: ViewSettings, mut shown: Shown) {
-        let is_new = self.seen.as_ref().is_none_or(|seen| seen.look.source != look.source);
-        if is_new && look.origin == Origin::Search {
+    fn show(&mut self, view_settings: ViewSettings, mut shown: Shown) {
+        let is_new = self.seen.as_ref().is_none_or(|seen| seen.view_settings.source != view_settings.source);
+        if is_new && view_settings.origin == Origin::Search {
             self.focus = Some("#headline");
-        } else if is_new && self.searched.as_ref().is_none_or(|searched| searched.source != look.source) {
+        } else if is_new && self.searched.as_ref().is_none_or(|searched| searched.source != view_settings.source) {
             let condition = shown.about.conditions.first().map(|it| it.en.clone()).unwrap_or_default();
             let number = self.searched.as_ref().map_or(0, |searched| searched.number + 1);
             self.searched = Some(Searched {
-                source: look.source.clone(),
+                source: view_settings.source.clone(),
                 about: shown.about.clone(),
                 condition,
                 typed: false,
@@ -286,9 +286,9 @@ impl Lab {
         if self.embedded && self.seen.is_none() {
             host::report_ready(shown.story.as_ref());
         }
-        let entry = is_new && look.origin != Origin::Address;
+        let entry = is_new && view_settings.origin != Origin::Address;
         let drawing = shown.drawing.take().map(Rc::new);
-        self.seen = Some(Seen { look, shown, drawing });
+        self.seen = Some(Seen { view_settings, shown, drawing });
         if let Some(document) = browser::document() {
             document.set_title(&format!("{} · Switchyard", self.title()));
         }
@@ -300,7 +300,7 @@ impl Lab {
     fn refuse(&mut self, origin: Origin, error: String) {
         let error = if let Origin::File(name) = &origin { format!("{name}: {error}") } else { error };
         match &self.seen {
-            Some(seen) => self.requested = seen.look.clone(),
+            Some(seen) => self.requested = seen.view_settings.clone(),
             None if self.embedded => host::report_failure(&error),
             None => {}
         }
@@ -309,7 +309,7 @@ impl Lab {
 
     fn title(&self) -> &str {
         match &self.seen {
-            Some(Seen { look: ViewSettings { origin: Origin::File(name), .. }, .. }) => name,
+            Some(Seen { view_settings: ViewSettings { origin: Origin::File(name), .. }, .. }) => name,
             Some(seen) if !seen.shown.about.title.en.is_empty() => seen.shown.about.title.of(self.language),
             Some(_) if self.language == Language::Zh => "未命名",
             Some(_) => "Untitled",

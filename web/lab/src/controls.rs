@@ -35,7 +35,7 @@ pub fn Select(props: &SelectProps) -> Html {
     html! { <select ref={node} id={&props.id} data-testid={&props.id} {onchange}>{ props.children.clone() }</select> }
 }
 
-/// A field for a whole number from 1 to `most`. The browser checks it before its form is sent, and keeps what is typed.
+/// A field for a whole number from 1 to `max`. The browser checks it before its form is sent, and keeps what is typed.
 #[derive(PartialEq, Properties)]
 pub struct NumberProps {
     /// Where [`number`] finds it.
@@ -47,7 +47,7 @@ pub struct NumberProps {
     /// What an empty field stands for, as it is shown.
     pub usual: String,
     /// The highest value.
-    pub most: u64,
+    pub max: u64,
 }
 
 /// A labelled field for a number.
@@ -55,7 +55,7 @@ pub struct NumberProps {
 pub fn Number(props: &NumberProps) -> Html {
     html! {
         <label>{ &props.label }
-            <input ref={&props.node} type="number" min="1" max={props.most.to_string()} placeholder={props.usual.clone()} data-testid={&props.id} />
+            <input ref={&props.node} type="number" min="1" max={props.max.to_string()} placeholder={props.usual.clone()} data-testid={&props.id} />
         </label>
     }
 }

@@ -99,8 +99,8 @@ impl Component for Explore {
                     "模型检验：按广度优先访问所有可达的状态，因此找到的反例一定最短。"
                 ) }</p>
                 <form class="fields" {onsubmit} novalidate={running}>
-                    <Number node={&self.states} id="states" label={translate!(language, "States", "状态数")} usual={count(STATES)} most={STATES_MAX} />
-                    <Number node={&self.depth} id="depth" label={translate!(language, "Depth", "深度")} usual={translate!(language, "any", "不限")} most={DEPTH_MAX} />
+                    <Number node={&self.states} id="states" label={translate!(language, "States", "状态数")} usual={count(STATES)} max={STATES_MAX} />
+                    <Number node={&self.depth} id="depth" label={translate!(language, "Depth", "深度")} usual={translate!(language, "any", "不限")} max={DEPTH_MAX} />
                     <button class={(!running).then_some("main")} id="explore" data-testid="explore">
                         { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Explore", "遍历") } }
                     </button>

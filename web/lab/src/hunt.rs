@@ -115,8 +115,8 @@ impl Component for Hunt {
                 <form {onsubmit} novalidate={running}>
                     { conditions(cx.props(), running) }
                     <div class="fields">
-                        <Number node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} usual={count(SEEDS)} most={SEEDS_MAX} />
-                        <Number node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} usual={usual_threads().to_string()} most={cores() as u64} />
+                        <Number node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} usual={count(SEEDS)} max={SEEDS_MAX} />
+                        <Number node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} usual={usual_threads().to_string()} max={cores() as u64} />
                         <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
                             { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Hunt", "搜寻") } }
                         </button>

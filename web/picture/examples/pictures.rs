@@ -31,7 +31,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             }
             let frame = player.frame();
             let caption = (picture.caption)(&frame, lang);
-            println!("{key} at {} µs: {} | {}", frame.view.now.0, caption.said, caption.more);
+            println!("{key} at {} µs: {} | {}", frame.view.now.0, caption.text, caption.more);
             for size in sizes.split(',') {
                 let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
                 let (canvas, mut pen) = (
@@ -40,7 +40,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                 );
                 let mut height = canvas.area.height;
                 pen.moved(16.0, 16.0, 1.0, |pen| height = height.max((picture.draw)(pen, &canvas)));
-                pen.text(16.0, height + 38.0, TextStyle::new(13.0, Colour::Soft), &format!("{key}: {}", caption.said));
+                pen.text(16.0, height + 38.0, TextStyle::new(13.0, Colour::Soft), &format!("{key}: {}", caption.text));
                 let svg = pen.finish([canvas.area.width + 32.0, height + 50.0], Colour::Stage, lang.tag(), &key, "");
                 let moment = seconds.map_or(String::new(), |at| format!("@{at}"));
                 fs::write(Path::new(folder).join(format!("{size}-{key}{moment}.svg")), svg)?;

@@ -147,7 +147,7 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     };
     let title =
         format!("{} · {} · {}", title(&frame, lang), lang.translate(request.kind.label()), stamp(frame.view.now));
-    let sentence = picture.map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).said);
+    let sentence = picture.map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).text);
     let told = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
     let mut bottom = match request.kind {

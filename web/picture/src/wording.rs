@@ -210,7 +210,7 @@ pub struct Narration {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StageCaption {
     /// What happened.
-    pub said: String,
+    pub text: String,
     /// What stands below it, in smaller type.
     pub more: String,
 }
@@ -229,7 +229,7 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let tally = &view.tally;
     let calm = |text: String| Narration { text, news: false };
     if view.over {
-        return calm(ending::ending(frame, lang).said);
+        return calm(ending::ending(frame, lang).text);
     }
     if frame.behind {
         return calm(lang.fill(Text::NarrateBehind, &[&frame.speed.label()]));

@@ -197,7 +197,7 @@ impl App {
                 self.autosave.name = Some(name);
             }
             SaveCommand::Saved(Err(trouble)) => {
-                self.ui_mut().offer = Some(Offer::File(lang.fill(Text::NotSaved, &[&trouble.told(lang)])));
+                self.ui_mut().offer = Some(Offer::File(lang.fill(Text::NotSaved, &[&trouble.describe(lang)])));
             }
             SaveCommand::File => self.save_file(cx),
             // Who has begun already is not held up.
@@ -213,7 +213,9 @@ impl App {
                     let brought = import::import_runs(lang, vec![(name.clone(), Ok(bytes))]).await;
                     emit.emit(Command::Saved(match brought {
                         Ok(said) => SaveCommand::Notify(said),
-                        Err(trouble) => SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), trouble.told(lang)),
+                        Err(trouble) => {
+                            SaveCommand::Fail(lang.fill(Text::FileFailed, &[&name]), trouble.describe(lang))
+                        }
                     }));
                 });
             }
@@ -269,7 +271,9 @@ impl App {
                     switchyard_interpreter::ready_for(|| library::probe_for_script(&text)).await;
                     SaveCommand::Open(entry, text)
                 }
-                Err(trouble) => SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), trouble.told(lang)),
+                Err(trouble) => {
+                    SaveCommand::Fail(lang.translate(Text::LinkFailedHere).to_owned(), trouble.describe(lang))
+                }
             }));
         });
     }

@@ -176,7 +176,7 @@ impl App {
             Command::Lanes(request) => self.change_lanes(request),
             Command::Sweep(request) => self.change_sweep(cx, request),
 
-            Command::Select(subject) => look(self.ui_mut(), subject),
+            Command::Select(subject) => select(self.ui_mut(), subject),
             Command::ShowPicture(shown) => self.ui_mut().picture = Some(shown),
             Command::SetKnob(place) => self.turn_knob(place),
             Command::Focus(subject) => self.ui_mut().hold(subject),
@@ -276,7 +276,7 @@ impl App {
             () if self.ui.jobs.is_some() => self.change_jobs(JobsRequest::Close),
             () => {
                 let ui = self.ui_mut();
-                look(ui, Selected::System);
+                select(ui, Selected::System);
                 ui.pane = Pane::Stage;
             }
         }
@@ -418,7 +418,7 @@ impl App {
     }
 }
 
-fn look(ui: &mut Ui, subject: Selected) {
+fn select(ui: &mut Ui, subject: Selected) {
     if subject == Selected::System {
         leave(ui.subject);
     }

@@ -17,7 +17,8 @@ impl App {
         match request {
             Request::Show(opened) => (ui.database, ui.dialog) = (Some(opened), Dialog::Database),
             Request::Refuse(name, refusal) => {
-                ui.banner = Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), refusal.told(ui.lang, &name)));
+                ui.banner =
+                    Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), refusal.describe(ui.lang, &name)));
             }
             Request::Run(number) => self.start_stored(cx, number),
         }

@@ -150,7 +150,7 @@ impl App {
     }
 
     /// Tells what happened since it was told last, and how high the page wants to be.
-    pub(super) fn tell(&mut self, first: bool) {
+    pub(super) fn post_events(&mut self, first: bool) {
         if self.ui.embed.is_some() {
             self.post_all(first);
         }

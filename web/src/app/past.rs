@@ -29,12 +29,12 @@ impl App {
 
     pub(super) fn rename(&mut self, branch: BranchId, name: &str) {
         let renamed = self.player.rename(branch, name);
-        self.unless(renamed);
+        self.report_rejection(renamed);
     }
 
     pub(super) fn delete(&mut self, branch: BranchId) {
         let deleted = self.player.delete(branch);
-        self.unless(deleted);
+        self.report_rejection(deleted);
         self.race_again();
     }
 
@@ -117,7 +117,7 @@ impl App {
     }
 
     /// Says why something was not done.
-    pub(super) fn unless(&mut self, done: Result<(), Rejected>) {
+    pub(super) fn report_rejection(&mut self, done: Result<(), Rejected>) {
         if let Err(rejected) = done {
             let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
             self.ui_mut().banner = Some(Banner::error(title, String::new()));

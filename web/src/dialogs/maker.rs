@@ -67,7 +67,7 @@ pub struct Maker {
     /// The roles that decide something in it, that of its script first.
     roles: Vec<Role>,
     made: Result<(Assignment, Finding), String>,
-    said: String,
+    status: String,
     /// Ends the edit of a field before a reload, so that it is kept too.
     _leaving: Option<EventListener>,
 }
@@ -91,7 +91,7 @@ impl Component for Maker {
                 scene.send(Command::CloseDialog);
                 scene.send(Command::OpenFile(FILE.to_owned(), self.yaml().into_bytes()));
             }
-            Msg::Save => self.said = save::text(&self.yaml(), FILE).err().unwrap_or_default(),
+            Msg::Save => self.status = save::text(&self.yaml(), FILE).err().unwrap_or_default(),
             Msg::Copy(text) => {
                 let (is_copied, lang) = (browser::copy(&text), scene.ui.lang);
                 cx.link().send_future(async move {
@@ -101,7 +101,7 @@ impl Component for Maker {
                     )
                 });
             }
-            Msg::Finished(said) => self.said = said,
+            Msg::Finished(status) => self.status = status,
         }
         true
     }
@@ -142,7 +142,7 @@ impl Maker {
         let conditions = names.as_ref().map(offers::conditions).unwrap_or_default().into();
         let end_edit = |_: &_| _ = browser::focused().map(|field| field.unchecked_into::<HtmlElement>().blur());
         let _leaving = browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
-        Self { made: draft.made(scene.ui.lang), draft, actions, conditions, roles, said: String::new(), _leaving }
+        Self { made: draft.made(scene.ui.lang), draft, actions, conditions, roles, status: String::new(), _leaving }
     }
 
     fn edit(&mut self, scene: &Scene, edit: impl FnOnce(&mut Draft)) {
@@ -159,15 +159,16 @@ impl Maker {
     /// What the run says of the exercise, and the ways to hand it out.
     fn result(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let said = |usual, of_code| scene.translate(if self.draft.code.is_some() { of_code } else { usual }).to_owned();
+        let status =
+            |usual, of_code| scene.translate(if self.draft.code.is_some() { of_code } else { usual }).to_owned();
         let (key, finding) = match &self.made {
             Err(lack) => ("lacking", lack.clone()),
-            Ok((_, Finding::Idle)) => ("idle", said(Text::MakeIdle, Text::MakeCodeIdle)),
+            Ok((_, Finding::Idle)) => ("idle", status(Text::MakeIdle, Text::MakeCodeIdle)),
             Ok((_, Finding::Trivial(source))) => ("idle", scene.fill(Text::MakeCodeTrivial, &[source])),
-            Ok((_, Finding::Solved)) => ("solved", said(Text::MakeSolved, Text::MakeCodeSolved)),
-            Ok((_, Finding::Untried)) => ("untried", said(Text::MakeUntried, Text::MakeCodeUntried)),
+            Ok((_, Finding::Solved)) => ("solved", status(Text::MakeSolved, Text::MakeCodeSolved)),
+            Ok((_, Finding::Untried)) => ("untried", status(Text::MakeUntried, Text::MakeCodeUntried)),
             Ok((assignment, Finding::Answer(place, at))) => {
-                let choice = assignment.file().choices[*place].said(scene.ui.lang.tag());
+                let choice = assignment.file().choices[*place].status(scene.ui.lang.tag());
                 ("answer", scene.fill(Text::MakeAnswer, &[choice, &stamp(*at)]))
             }
         };
@@ -175,7 +176,7 @@ impl Maker {
             <>
                 <p class={classes!("maker-finding", (key == "idle").then_some("bad"))} role="status" data-testid="make-finding" data-finding={key}>{ finding }</p>
                 if let Ok((assignment, _)) = &self.made { { self.handouts(cx, assignment) } }
-                <p role="status" class="soft">{ &self.said }</p>
+                <p role="status" class="soft">{ &self.status }</p>
             </>
         }
     }

@@ -249,7 +249,7 @@ fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
             go(Text::EntryTask, task.name.clone(), "", look(Selected::Task(task.id)), "subject");
         }
     }
-    for page in pages.iter().filter_map(|page| found(&page)) {
+    for page in pages.iter().filter_map(|page| search_entry(&page)) {
         if !ranks[0].iter().any(|entry| entry.label == page.label && entry.kind == page.kind) {
             ranks[0].push(page);
         }
@@ -258,7 +258,7 @@ fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
 }
 
 /// A result of the site's search as an entry.
-fn found(page: &JsValue) -> Option<Entry> {
+fn search_entry(page: &JsValue) -> Option<Entry> {
     let text = |name: &str| Reflect::get(page, &name.into()).ok()?.as_string();
     Some(Entry { kind: text("kind")?, label: text("title")?, alias: "", pick: Pick::Page(text("href")?), reason: None })
 }

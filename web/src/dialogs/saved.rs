@@ -146,7 +146,7 @@ impl Component for Saved {
                 </form>
                 <div class="saved-said" role="status" data-testid="saved-said">
                     if let Some(error) = &self.error {
-                        <p class="bad">{ error.told(scene.ui.lang) }</p>
+                        <p class="bad">{ error.describe(scene.ui.lang) }</p>
                         <button class="plain boxed" data-testid="save-file" onclick={scene.on(Command::Saved(SaveCommand::File))}>{ scene.translate(Text::SaveFile) }</button>
                     } else if !self.status.is_empty() {
                         <p>{ &self.status }</p>
@@ -288,7 +288,7 @@ impl Saved {
                 Some(Msg::Rename(id.clone(), event.target_dyn_into::<HtmlInputElement>()?.value()))
             })
         };
-        let (when, iso) = browser::moment(entry.kept_ms, lang.tag());
+        let (when, iso) = browser::date_and_time(entry.kept_ms, lang.tag());
         html! {
             <li key={id.clone()} class="branch saved-run" data-testid="saved-run">
                 { self.pictures.show(id) }
@@ -301,7 +301,7 @@ impl Saved {
                 }
                 <p class="soft">
                     if saved && entry.name != entry.titled(lang) { <span>{ entry.titled(lang) }</span> }
-                    { for entry.told(lang).into_iter().map(|part| html! { <span>{ part }</span> }) }
+                    { for entry.describe(lang).into_iter().map(|part| html! { <span>{ part }</span> }) }
                     <time datetime={iso}>{ scene.fill(if saved { Text::SavedWhen } else { Text::LeftWhen }, &[&when]) }</time>
                 </p>
                 <span class="branch-verbs">

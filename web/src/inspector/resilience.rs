@@ -128,7 +128,7 @@ impl Form<'_> {
         &self,
         label: Text,
         policies: &[Policy<F>],
-        most: usize,
+        max: usize,
         input: fn(Vec<Policy<F>>) -> Option<Input>,
     ) -> Html {
         let slot = |place: usize| {
@@ -141,14 +141,14 @@ impl Form<'_> {
                 };
                 input(all[..place].iter().cloned().chain(new).chain(all.iter().skip(place + 1).cloned()).collect())
             });
-            let empty = (most > 1 || own.is_none()).then_some(if place > 0 && own.is_none() {
+            let empty = (max > 1 || own.is_none()).then_some(if place > 0 && own.is_none() {
                 Text::AddPolicy
             } else {
                 Text::NoPolicy
             });
             Some(self.slot((label, format!("{}{}-{place}", self.prefix, F::NAME)), &table, own.as_ref(), empty, &edit))
         };
-        html! { <div class="family">{ for (0..most.min(policies.len() + 1)).filter_map(slot) }</div> }
+        html! { <div class="family">{ for (0..max.min(policies.len() + 1)).filter_map(slot) }</div> }
     }
 
     /// `empty` is what the choice of no policy is called, where there is one.

@@ -48,7 +48,7 @@ pub fn present(scene: &Scene, present: Present) -> Html {
     let has_picture = scene.ui.shows_picture(&scene.frame);
     let said = words(scene).map_or_else(
         || html! { <Caption ..scene.clone() /> },
-        |StageCaption { said, more }| html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> },
+        |StageCaption { text: said, more }| html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> },
     );
     let view = &scene.frame.view;
     html! {
@@ -77,7 +77,7 @@ fn words(scene: &Scene) -> Option<StageCaption> {
     match cue {
         _ if !scene.ui.shows_picture(frame) => Some(question(scene)),
         Some(About::Next(_) | About::Stop(_) | About::Came(..)) if !frame.view.over => Some(question(scene)),
-        _ if frame.view.now == Time::ZERO => Some(StageCaption { said: title(scene), more: summary(scene) }),
+        _ if frame.view.now == Time::ZERO => Some(StageCaption { text: title(scene), more: summary(scene) }),
         _ => None,
     }
 }
@@ -87,7 +87,7 @@ fn question(scene: &Scene) -> StageCaption {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
     if !frame.protocols.is_empty() {
         let said = protocols::headline(&frame.protocols, lang).unwrap_or_else(|| title(scene));
-        return StageCaption { said, more: String::new() };
+        return StageCaption { text: said, more: String::new() };
     }
     let trace = frame.trace();
     let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now));
@@ -95,7 +95,7 @@ fn question(scene: &Scene) -> StageCaption {
     let ask = |said: String| {
         let since = cue.map_or(Time::ZERO, |cue| cue.at);
         let more = if frame.view.now > since { leadership_changes(frame, lang) } else { String::new() };
-        StageCaption { said, more }
+        StageCaption { text: said, more }
     };
     let name = |seq: Seq| trace.get(seq).map_or_else(String::new, |event| wording::site(frame, lang, event.site));
     let kind = |seq: Seq| trace.get(seq).map(|event| &event.kind);
@@ -121,7 +121,7 @@ fn question(scene: &Scene) -> StageCaption {
             let waiting: BTreeSet<_> = waiting.collect();
             let names: Vec<_> = waiting.into_iter().map(|task| frame.task_name(task)).collect();
             StageCaption {
-                said: lang.fill(Text::AskNext, &[&names.join(lang.translate(Text::ListComma))]),
+                text: lang.fill(Text::AskNext, &[&names.join(lang.translate(Text::ListComma))]),
                 more: String::new(),
             }
         }
@@ -129,7 +129,7 @@ fn question(scene: &Scene) -> StageCaption {
         Some(About::Stop(sentence)) => ask(lang.fill(Text::AskStop, &[sentence])),
         Some(About::Came(sentence, seq)) => {
             let more = trace.get(*seq).map_or_else(String::new, |event| wording::headline(frame, lang, event));
-            StageCaption { said: lang.fill(Text::CameStop, &[sentence]), more }
+            StageCaption { text: lang.fill(Text::CameStop, &[sentence]), more }
         }
         Some(About::Event(seq)) => trace.get(*seq).map_or_else(|| told(frame, lang), |event| decided(scene, event)),
         None if frame.view.control.len() > 1 && frame.leader().is_none() => {
@@ -137,13 +137,13 @@ fn question(scene: &Scene) -> StageCaption {
         }
         None if frame.view.control.len() > 1 || frame.view.over => told(frame, lang),
         // Where nothing is decided, it is about the whole.
-        None => StageCaption { said: title(scene), more: summary(scene) },
+        None => StageCaption { text: title(scene), more: summary(scene) },
     }
 }
 
 /// What happened to the leadership since it was asked about.
 fn leadership_changes(frame: &Frame, lang: Lang) -> String {
-    let Some(StageCaption { said, more }) = story(frame, lang) else { return told(frame, lang).said };
+    let Some(StageCaption { text: said, more }) = story(frame, lang) else { return told(frame, lang).text };
     // The crash itself is in the question: what it means is not.
     let crashed = frame.view.control.iter().any(|node| said == lang.fill(Text::StoryCrashed, &[&node.name]));
     if crashed { more } else { said }
@@ -155,21 +155,21 @@ fn decided(scene: &Scene, event: &Event) -> StageCaption {
     let name = wording::site(frame, lang, event.site);
     match &event.kind {
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => StageCaption {
-            said: lang.fill(Text::StoryLeadsAlone, &[&name]),
+            text: lang.fill(Text::StoryLeadsAlone, &[&name]),
             more: match voters_for(frame, lang, event) {
                 voters if voters.is_empty() => wording::counts(frame, lang),
                 voters => lang.fill(Text::StoryWon, &[&voters]),
             },
         },
         EventKind::TaskStarted { task, .. } => StageCaption {
-            said: lang.fill(Text::ToldNext, &[&frame.task_name(*task)]),
+            text: lang.fill(Text::ToldNext, &[&frame.task_name(*task)]),
             more: why::brief(scene, event.seq).map_or_else(String::new, |(_, rule)| rule),
         },
         EventKind::ReplicaCrashed { .. } => {
             let more = wording::standing::after_crash(frame, lang);
-            StageCaption { said: lang.fill(Text::StoryCrashed, &[&name]), more }
+            StageCaption { text: lang.fill(Text::StoryCrashed, &[&name]), more }
         }
-        _ => StageCaption { said: wording::headline(frame, lang, event), more: wording::counts(frame, lang) },
+        _ => StageCaption { text: wording::headline(frame, lang, event), more: wording::counts(frame, lang) },
     }
 }
 

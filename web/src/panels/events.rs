@@ -205,7 +205,7 @@ impl Component for Events {
                 self.follows = !self.follows;
                 return true;
             }
-            Msg::Scrolled => return self.look(cx),
+            Msg::Scrolled => return self.update_visible_range(cx),
             Msg::Drawn => return true,
         }
         self.scan.restart();
@@ -246,7 +246,7 @@ impl Component for Events {
             }
             self.followed = list.scroll_top();
         }
-        if self.look(cx) {
+        if self.update_visible_range(cx) {
             cx.link().send_message(Msg::Drawn);
         }
     }
@@ -254,7 +254,7 @@ impl Component for Events {
 
 impl Events {
     /// Notes which lines are in sight. True when they are others than before.
-    fn look(&mut self, cx: &Context<Self>) -> bool {
+    fn update_visible_range(&mut self, cx: &Context<Self>) -> bool {
         let Some(list) = self.list.cast::<Element>() else { return false };
         let first = list.scroll_top().max(0) as usize / self.line;
         let sight = (first, list.client_height().max(0) as usize / self.line + 2);

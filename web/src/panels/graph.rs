@@ -183,7 +183,7 @@ pub(super) struct Props {
 
 impl Props {
     /// Looks closer at a task that has arrived.
-    fn look(&self, place: usize) {
+    fn on_select(&self, place: usize) {
         if let Some(task) = self.marks.get(place).and_then(|mark| mark.task) {
             self.emit.emit(Command::Select(Selected::Task(task)));
         }

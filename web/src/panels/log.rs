@@ -36,7 +36,7 @@ pub fn panel(scene: &Scene) -> Html {
                     <th scope="col">{ scene.translate(Text::Node) }</th>
                     { for (start..=end).map(|index| html! { <th scope="col">{ index }</th> }) }
                 </tr></thead>
-                <tbody onclick={look(scene)}>{ for nodes.iter().map(|node| row(scene, node, leader, start, end)) }</tbody>
+                <tbody onclick={on_select(scene)}>{ for nodes.iter().map(|node| row(scene, node, leader, start, end)) }</tbody>
             </table></div>
             <p class="soft">{ scene.words().translate(if nodes[0].details.is_some() { Text::LogLegendPlain } else { Text::LogLegend }) }</p>
         </div>
@@ -44,7 +44,7 @@ pub fn panel(scene: &Scene) -> Html {
 }
 
 /// Looks at what the entry is about that is clicked: its first word is the most telling.
-fn look(scene: &Scene) -> Callback<MouseEvent> {
+fn on_select(scene: &Scene) -> Callback<MouseEvent> {
     when(&scene.emit, |event: MouseEvent| {
         let cell = event.target_dyn_into::<Element>()?.closest(".cell[data-about]").ok()??;
         Some(Command::Select(subject_of(cell.get_attribute("data-about")?.split(' ').next()?)?))

@@ -23,7 +23,7 @@ pub struct Caption {
 }
 
 /// The caption of what the stage shows.
-fn story(scene: &Scene) -> StageCaption {
+fn caption(scene: &Scene) -> StageCaption {
     let picture = scene.ui.shows_picture(&scene.frame).then(|| Picture::of_subject(scene.frame.subject)).flatten();
     picture.map_or(told as fn(&_, _) -> _, |picture| picture.caption)(&scene.frame, scene.ui.lang)
 }
@@ -49,7 +49,7 @@ impl Component for Caption {
 
     fn create(cx: &Context<Self>) -> Self {
         let scene = cx.props();
-        Self { story: story(scene), since_ms: browser::now_ms() }
+        Self { story: caption(scene), since_ms: browser::now_ms() }
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
@@ -58,11 +58,11 @@ impl Component for Caption {
         let now = browser::now_ms();
         let same =
             scene.frame.run == old.frame.run && (scene.ui.lang, scene.ui.picture) == (old.ui.lang, old.ui.picture);
-        let waits = scene.frame.playing && same && story.said != self.story.said && now - self.since_ms < READ_MS;
+        let waits = scene.frame.playing && same && story.text != self.story.text && now - self.since_ms < READ_MS;
         if waits {
             return scene.ui != old.ui;
         }
-        if story.said != self.story.said {
+        if story.text != self.story.text {
             self.since_ms = now;
         }
         let other = story != self.story;
@@ -72,7 +72,7 @@ impl Component for Caption {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let StageCaption { said, more } = &self.story;
+        let StageCaption { text: said, more } = &self.story;
         if scene.ui.present.is_some() {
             return html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> };
         }

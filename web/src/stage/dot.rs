@@ -45,7 +45,7 @@ impl Dot {
         self.set_label(document, layer, None);
     }
 
-    pub(super) fn look(&mut self, look: Style) {
+    pub(super) fn set_style(&mut self, look: Style) {
         if self.look != Some(look) {
             write(&self.circle, "class", &look.class());
             self.look = Some(look);

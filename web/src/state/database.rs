@@ -53,7 +53,7 @@ impl fmt::Debug for Opened {
 
 impl Refusal {
     /// In words, for the file of this name.
-    pub fn told(self, lang: Lang, name: &str) -> String {
+    pub fn describe(self, lang: Lang, name: &str) -> String {
         match self {
             Self::Unread(ReadFailure::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),
             Self::Unread(ReadFailure::Foreign) => lang.translate(Text::DatabaseForeign).to_owned(),

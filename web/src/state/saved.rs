@@ -126,7 +126,7 @@ impl Entry {
     }
 
     /// What it is, in a line: moment, length, what was done.
-    pub fn told(&self, lang: Lang) -> Vec<String> {
+    pub fn describe(&self, lang: Lang) -> Vec<String> {
         let mut parts = vec![lang.fill(Text::SavedAt, &[&stamp(self.at)])];
         if self.length > self.at {
             parts.push(lang.fill(Text::BranchKnown, &[&stamp(self.length)]));
@@ -236,7 +236,7 @@ mod tests {
         let link = RunLink::of(&session);
         let entry = Entry::of(&link, "1".to_owned(), "Mine", 5);
         assert_eq!(
-            entry.told(Lang::En),
+            entry.describe(Lang::En),
             ["at 0:03.000", "simulated until 0:09.000", "2 branches", "1 thing done by hand"]
         );
         assert_eq!(entry.titled(Lang::En), link.link.scenario.title);

@@ -18,9 +18,9 @@ pub fn plot(scene: &Scene, chart: Chart, playhead: Option<Time>) -> Html {
         let Some(now) = playhead else { return };
         let veil = bar_area(scale, scale.area.inset(0.0, -1.0), (now, chart.reach));
         pen.within(Element::new("g").with("class", "veil"), |pen| {
-            pen.rect(veil, 0.0, Style::fill(Colour::Panel).thin(0.6))
+            pen.rect(veil, 0.0, Style::fill(Colour::Panel).fill_opacity(0.6))
         });
-        scale.rule(pen, now, Style::line(Colour::Accent, 1.5).pale(0.7));
+        scale.rule(pen, now, Style::line(Colour::Accent, 1.5).opacity(0.7));
     });
     html! { <div class="chart" data-testid="chart">{ drawing }</div> }
 }

@@ -27,7 +27,7 @@ impl<'a> Attempt<'a> {
 
     /// True when the node may take the pod.
     pub(super) fn admits(&self, node: NodeId) -> bool {
-        self.admits_row(node, self.cluster.mark(node), self.cluster.room(node))
+        self.admits_row(node, self.cluster.mark(node), self.cluster.capacity_of(node))
     }
 
     #[inline]
@@ -211,12 +211,12 @@ impl Scorer<'_> {
             Plugin::NodeResourcesFit => {
                 let Profile { strategy, fit_resources, .. } = self.profile;
                 let allocated = Allocated::new(cluster, template, strategy, fit_resources);
-                column.extend(nodes.iter().map(|node| allocated.score(cluster, *node, cluster.room(*node))));
+                column.extend(nodes.iter().map(|node| allocated.score(cluster, *node, cluster.capacity_of(*node))));
             }
             Plugin::NodeResourcesBalancedAllocation => {
                 let balanced = Balanced::new(cluster, template, &self.profile.balanced_resources);
                 let Some(balanced) = balanced else { return Raw::Skipped };
-                column.extend(nodes.iter().map(|node| balanced.score(cluster, *node, cluster.room(*node))));
+                column.extend(nodes.iter().map(|node| balanced.score(cluster, *node, cluster.capacity_of(*node))));
             }
             Plugin::ImageLocality => {
                 let Some(images) = Locality::new(cluster, template) else { return Raw::Same(0) };

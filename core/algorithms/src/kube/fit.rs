@@ -19,7 +19,7 @@ pub(super) fn fits<'a>(demand: &Demand, room: &NodeCapacity, share: impl Fn(Reso
 
 /// Everything that it lacks.
 pub(super) fn lacking(cluster: &Cluster, demand: &Demand, node: NodeId) -> Vec<Reason> {
-    let room = cluster.room(node);
+    let room = cluster.capacity_of(node);
     let mut reasons = Vec::new();
     if room.pods >= room.pods_max {
         reasons.push(Reason::TooManyPods { pods: room.pods, max: room.pods_max });

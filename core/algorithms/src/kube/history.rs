@@ -38,7 +38,7 @@ pub(super) struct PastDecision {
 #[derive(Clone, Debug)]
 pub(super) struct History {
     /// The most decisions.
-    most: usize,
+    max: usize,
     /// How many changes there have been in all.
     count: u64,
     changes: VecDeque<Change>,
@@ -47,21 +47,21 @@ pub(super) struct History {
 
 impl History {
     /// With at most so many decisions.
-    pub(super) fn new(most: usize) -> Self {
-        Self { most, count: 0, changes: VecDeque::new(), decisions: VecDeque::new() }
+    pub(super) fn new(max: usize) -> Self {
+        Self { max, count: 0, changes: VecDeque::new(), decisions: VecDeque::new() }
     }
 
     pub(super) fn changed(&mut self, change: Change) {
         self.count += 1;
         // Changes before the first remembered decision are never undone.
         if !self.decisions.is_empty() {
-            push(&mut self.changes, change, self.most.saturating_mul(CHANGES_MAX));
+            push(&mut self.changes, change, self.max.saturating_mul(CHANGES_MAX));
         }
     }
 
     pub(super) fn decided(&mut self, template: TemplateId, decision: Decision, start: usize) {
         let remembered = PastDecision { changes: self.count, template, decision, start };
-        push(&mut self.decisions, remembered, self.most);
+        push(&mut self.decisions, remembered, self.max);
     }
 
     /// How many decisions are remembered whose reasons can still be worked out.
@@ -81,9 +81,9 @@ impl History {
 }
 
 /// Adds to a queue; what is too much falls out at its other end.
-fn push<T>(queue: &mut VecDeque<T>, item: T, most: usize) {
-    if most > 0 {
-        if queue.len() == most {
+fn push<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
+    if max > 0 {
+        if queue.len() == max {
             queue.pop_front();
         }
         queue.push_back(item);

@@ -57,7 +57,7 @@ impl<'a> NodeLocalPlugins<'a> {
 
     /// The weighted sum; `None` when the node has no room.
     pub(super) fn score_if_fits(&self, node: NodeId) -> Option<i32> {
-        let (room, share) = (self.cluster.room(node), |resource| self.cluster.share(resource, node));
+        let (room, share) = (self.cluster.capacity_of(node), |resource| self.cluster.share(resource, node));
         fit::fits(&self.template.demand, room, share).then(|| self.score(node, room) as i32)
     }
 

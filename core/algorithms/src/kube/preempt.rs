@@ -160,7 +160,7 @@ impl<'a> Trial<'a> {
     fn new(cluster: &'a Cluster, attempt: Attempt<'a>, template: TemplateId, node: NodeId) -> Self {
         let others = &cluster.template(template).demand.others;
         let shares = others.iter().map(|(resource, _)| (*resource, *cluster.share(*resource, node))).collect();
-        Self { cluster, attempt, template, node, room: *cluster.room(node), shares }
+        Self { cluster, attempt, template, node, room: *cluster.capacity_of(node), shares }
     }
 
     /// Counts a pod in (1) or out (-1).

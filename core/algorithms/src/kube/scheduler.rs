@@ -104,13 +104,13 @@ impl Scheduler {
         let start = self.start;
         let index = self.index.as_mut();
         let decided = index.and_then(|index| index.decide(&self.cluster, template, &self.profile, self.rng.as_mut()));
-        let decision = decided.unwrap_or_else(|| self.look(template));
+        let decision = decided.unwrap_or_else(|| self.find_node(template));
         self.history.decided(template, decision, start);
         decision
     }
 
     /// Looks at nodes until enough take the pod, scores those, and chooses.
-    fn look(&mut self, template: TemplateId) -> Decision {
+    fn find_node(&mut self, template: TemplateId) -> Decision {
         let Scratch { nodes, totals, column, leaders } = &mut self.scratch;
         let (cluster, profile) = (&self.cluster, &self.profile);
         let known = cluster.template(template);

@@ -10,7 +10,7 @@ impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
         let View { number: view, backups, .. } = self.durable.view;
         let (first, commit) = (self.log.last().next(), self.log.commit());
         out.send_all(backups, || Message::Replicate { view, first, entries: entries.clone(), commit });
-        self.told = commit;
+        self.announced_commit = commit;
         self.append(entries, out);
         self.count_acks(out);
     }
@@ -50,14 +50,14 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         }
         let is_idle = self.overdue == last;
         for backup in view.backups.iter() {
-            if self.acks.of(backup) < self.overdue || is_idle && self.told < commit {
+            if self.acks.of(backup) < self.overdue || is_idle && self.announced_commit < commit {
                 let Suffix { previous, entries, .. } = *self.log.after(self.acks.of(backup));
                 out.send(backup, Message::Replicate { view: view.number, first: previous.next(), entries, commit });
             }
         }
         self.overdue = last;
         if is_idle {
-            self.told = commit;
+            self.announced_commit = commit;
         }
     }
 

@@ -114,6 +114,6 @@ impl<C: Value, S: Value> Zab<C, S> {
             return self.await_followers(out);
         }
         out.note(Why::LostQuorum { heard: self.followers.heard.with(self.group.id) });
-        self.look(out);
+        self.start_election(out);
     }
 }

@@ -41,7 +41,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.params.common.set_timeout(Timer::Failure, out);
     }
 
-    pub(super) fn look(&mut self, out: &mut Outbox<Self>) {
+    pub(super) fn start_election(&mut self, out: &mut Outbox<Self>) {
         out.note(Why::Looks { epoch: self.accepted_epoch, zxid: self.last_zxid });
         self.turn_to(None, out);
         self.election = Election::new(self.election.round + 1, self.own_vote());

@@ -61,7 +61,7 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     fn give_up(&mut self, epoch: Term, promised: Term, out: &mut Outbox<Self>) {
         out.note(Why::EpochOver { epoch, promised });
-        self.look(out);
+        self.start_election(out);
     }
 
     fn promise(&mut self, epoch: Term, out: &mut Outbox<Self>) {

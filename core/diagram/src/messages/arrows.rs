@@ -72,8 +72,8 @@ impl Arrow {
             }
             End::Later => pen.polyline(&[from, to], look),
             End::Never => {
-                pen.polyline(&[from, to], look.dash("3 2").pale(0.55));
-                pen.circle(to, 2.2, Style::fill(Colour::Panel).edge(colour, 1.0).pale(0.7));
+                pen.polyline(&[from, to], look.dash("3 2").opacity(0.55));
+                pen.circle(to, 2.2, Style::fill(Colour::Panel).edge(colour, 1.0).opacity(0.7));
             }
         }
         pen.circle(from, 1.8, Style::fill(colour));

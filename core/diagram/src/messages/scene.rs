@@ -5,7 +5,7 @@ use crate::{Mark, Message, Options, Recording, Severity, Span};
 use std::collections::BTreeSet;
 use std::ptr;
 
-const BUDGET: Budget = Budget { whole: 240, part: super::PAGE, most: 400 };
+const BUDGET: Budget = Budget { whole: 240, part: super::PAGE, max: 400 };
 const LANES_MAX: usize = 40;
 const LANE_WIDTH_MIN: f64 = 30.0;
 /// More messages that never arrive would hide those that do.
@@ -72,9 +72,9 @@ impl<'r> Scene<'r> {
         marks.retain(|it| lanes.contains(&it.lane));
         spans.retain(|it| lanes.contains(&it.lane));
         // A window cannot part what happens at one instant.
-        messages.truncate(BUDGET.most);
-        marks.truncate(BUDGET.most);
-        spans.truncate(BUDGET.most);
+        messages.truncate(BUDGET.max);
+        marks.truncate(BUDGET.max);
+        spans.truncate(BUDGET.max);
         let others_left_out = all - messages.len() - marks.len() - spans.len();
         let (lanes, broken) = (lanes.into_iter().collect(), broken.filter(|at| inside(*at)));
         let cause = |mark: &&Mark| {

@@ -48,7 +48,7 @@ impl<'h> Scene<'h> {
         starts.sort_unstable();
         let ends = all.iter().map(|&operation| end(&operations[operation]));
         let whole = (starts[0], ends.fold(starts[0], i64::max));
-        let budget = Budget { whole: 120, part: super::page(width), most: BARS_MAX };
+        let budget = Budget { whole: 120, part: super::page(width), max: BARS_MAX };
         let focus = if index.culprits.iter().any(is_shown) { case.focus() } else { Vec::new() };
         let window = budget.window(&starts, whole, &focus, options.window);
 

@@ -4,7 +4,7 @@
 //! through a third. It was directly unless another of the events that it newly knows has known it already. The time
 //! of an event is the length of the longest chain that leads to it.
 
-use super::{error, tidy};
+use super::{error, sanitised};
 use crate::{Mark, Message, Recording, Scale, Severity, Text, text};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -44,7 +44,10 @@ impl Event {
 impl Log {
     pub fn push(&mut self, name: &str, clock: Clock, text: String, place: Place) -> Result<(), Error> {
         let Some(&own) = clock.get(name) else {
-            return Err(error(place, format!("the clock lacks its own host: expected a count for {}", tidy(name))));
+            return Err(error(
+                place,
+                format!("the clock lacks its own host: expected a count for {}", sanitised(name)),
+            ));
         };
         let mut number = |name: String| {
             let next = self.numbers.len();
@@ -54,7 +57,7 @@ impl Log {
         let mut clock: Vec<_> = clock.into_iter().map(|(name, count)| (number(name), count)).collect();
         clock.sort_unstable();
         if let Some(first) = self.counted.insert((host, own), self.events.len()) {
-            let (name, line) = (tidy(name), self.events[first].place.line);
+            let (name, line) = (sanitised(name), self.events[first].place.line);
             return Err(error(
                 place,
                 format!("{name} has counted {own} in line {line} already: expected each count once"),
@@ -71,7 +74,7 @@ impl Log {
         let mut lanes = BTreeMap::new();
         for event in &self.events {
             lanes.entry(event.host).or_insert_with(|| {
-                recording.lanes.push(tidy(names[&event.host]));
+                recording.lanes.push(sanitised(names[&event.host]));
                 recording.lanes.len() - 1
             });
         }

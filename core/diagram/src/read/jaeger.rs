@@ -3,7 +3,7 @@
 //! They become the records of [`otlp`]. Times count microseconds. Of the tags, only `span.kind` and those of an error are read.
 
 use super::otlp::{self, Event, Record, Time};
-use super::{START, error, json_error, tidy};
+use super::{START, error, json_error, sanitised};
 use crate::Recording;
 use serde_json::{Value, json};
 use switchyard_history::Error;
@@ -22,7 +22,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
                 let process = span.get("process").filter(|process| process.is_object());
                 let process = process.unwrap_or(&trace["processes"][words(&span["processID"])]);
                 records.push((services.len(), record(span)?));
-                services.push(tidy(process["serviceName"].as_str().unwrap_or("unknown_service")));
+                services.push(sanitised(process["serviceName"].as_str().unwrap_or("unknown_service")));
             }
         }
     }
@@ -32,7 +32,10 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
 fn record(span: &Value) -> Result<Record, Error> {
     let id = words(&span["spanID"]).to_owned();
     let Some(start) = nanoseconds(&span["startTime"]) else {
-        return Err(error(START, format!("span {} has no startTime: expected microseconds since 1970", tidy(&id))));
+        return Err(error(
+            START,
+            format!("span {} has no startTime: expected microseconds since 1970", sanitised(&id)),
+        ));
     };
     let references = items(&span["references"]);
     let parent = references.iter().find(|it| it["refType"] == "CHILD_OF").or(references.first());

@@ -3,7 +3,7 @@
 //! A service is a lane, and an event of a span is a mark. A span whose parent is in another service was asked for by a
 //! message; if that parent is a client's span and outlasts it, its end is the reply. Attributes and links are left out.
 
-use super::{START, error, json_error, tidy};
+use super::{START, error, json_error, sanitised};
 use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
 use serde::Deserialize;
 use serde_json::Value;
@@ -115,7 +115,7 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
             recording.lanes.len() - 1
         });
         let tone = if is(&record.status["code"], 2, "STATUS_CODE_ERROR") { Severity::Fault } else { Severity::Plain };
-        let name = tidy(&record.name);
+        let name = sanitised(&record.name);
         let mut text =
             if tone == Severity::Fault { text!("{name} (error)", "{name}（出错）") } else { Text::same(name) };
         if record.end.is_none() {
@@ -124,7 +124,7 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
         recording.spans.push(Span { lane, from: record.start.0 - zero, to: end(record) - zero, text, tone });
         recording.marks.extend(record.events.iter().map(|event| {
             let tone = if event.name == "exception" { Severity::Fault } else { Severity::Plain };
-            Mark { lane, at: event.time.0 - zero, text: Text::same(tidy(&event.name)), tone }
+            Mark { lane, at: event.time.0 - zero, text: Text::same(sanitised(&event.name)), tone }
         }));
     }
     let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
@@ -142,7 +142,7 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
 fn service(resource: &Value) -> String {
     let mut attributes = resource["attributes"].as_array().into_iter().flatten();
     let value = attributes.find(|attribute| attribute["key"] == "service.name").map(|attribute| &attribute["value"]);
-    tidy(
+    sanitised(
         value
             .and_then(|value| value["stringValue"].as_str().or(value["string_value"].as_str()))
             .unwrap_or("unknown_service"),

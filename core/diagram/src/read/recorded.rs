@@ -8,7 +8,7 @@
 //!
 //! Times are microseconds. The file is data alone: it names no program, and has no history.
 
-use super::{START, error, json_error, tidy};
+use super::{START, error, json_error, sanitised};
 use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, ViolatedProperty};
 use serde_json::{Value, json};
 use switchyard_history::Error;
@@ -66,7 +66,7 @@ fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
         Some(Mark { lane: lane(0)?, at: time(&row[1])?, text: words(row, 3)?, tone })
     };
     match list {
-        "lanes" => recording.lanes.push(tidy(row.as_str()?)),
+        "lanes" => recording.lanes.push(sanitised(row.as_str()?)),
         "facts" => recording.facts.push(words(row, 0)?),
         "marks" => recording.marks.push(mark()?),
         "spans" => {
@@ -74,7 +74,7 @@ fn add(recording: &mut Recording, list: &str, row: &Value) -> Option<()> {
             recording.spans.push(Span { lane, from: at, to: time(&row[5])?.max(at), text, tone });
         }
         _ => {
-            let (sent, label) = (time(&row[2])?, tidy(row[4].as_str()?));
+            let (sent, label) = (time(&row[2])?, sanitised(row[4].as_str()?));
             let arrived = time(&row[3]).map(|arrived| arrived.max(sent));
             recording.messages.push(Message { from: lane(0)?, to: lane(1)?, sent, arrived, label });
         }
@@ -88,5 +88,5 @@ fn time(value: &Value) -> Option<i64> {
 
 /// The text whose English is in this column.
 fn words(row: &Value, column: usize) -> Option<Text> {
-    Some(Text { en: tidy(row[column].as_str()?), zh: tidy(row[column + 1].as_str()?) })
+    Some(Text { en: sanitised(row[column].as_str()?), zh: sanitised(row[column + 1].as_str()?) })
 }

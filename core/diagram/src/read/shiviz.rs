@@ -9,7 +9,7 @@
 
 use super::clocks::{Clock, Log};
 use super::expression::{Expression, WORK_MAX};
-use super::{START, Selection, error, json_error, left_out, place_in, tidy};
+use super::{START, Selection, error, json_error, left_out, place_in, sanitised};
 use crate::{Recording, text};
 use regex_lite::Regex;
 use serde_json::Value;
@@ -214,5 +214,5 @@ fn event_text(text: &str) -> String {
         let fields = fields.iter().map(|(name, value)| format!(" {name}={value}").replace('"', ""));
         Some(format!("{before}{kind}{}", fields.collect::<String>()))
     };
-    tidy(&unpacked().unwrap_or_else(|| text.to_owned()))
+    sanitised(&unpacked().unwrap_or_else(|| text.to_owned()))
 }

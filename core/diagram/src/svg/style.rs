@@ -30,12 +30,12 @@ impl Style {
     }
 
     /// Its filling is only so strong.
-    pub fn thin(self, opacity: f64) -> Self {
+    pub fn fill_opacity(self, opacity: f64) -> Self {
         Self { fill_opacity: opacity, ..self }
     }
 
     /// All of it is only so strong.
-    pub fn pale(self, opacity: f64) -> Self {
+    pub fn opacity(self, opacity: f64) -> Self {
         Self { opacity: self.opacity * opacity, ..self }
     }
 

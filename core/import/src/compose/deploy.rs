@@ -4,7 +4,7 @@ use super::restart;
 use super::text::whole;
 use crate::assumed::NODES;
 use crate::quantity::bytes;
-use crate::tree::{Ignored, each, field, labels, misfit, note_others, one_of, read, text};
+use crate::tree::{Ignored, each, field, labels, note_others, one_of, read, text, unexpected};
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{
@@ -75,7 +75,7 @@ pub(super) fn count(node: &Node) -> Result<u16, ReadError> {
 /// Processors: a number, or one that was written as text.
 pub(super) fn cpus(node: &Node) -> Result<f64, ReadError> {
     let parsed = text(node)?.trim().parse::<f64>().ok().filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
-    parsed.ok_or_else(|| misfit(node, "a number of processors from 0 up, such as 0.5"))
+    parsed.ok_or_else(|| unexpected(node, "a number of processors from 0 up, such as 0.5"))
 }
 
 fn read_amounts(node: &Node, amounts: &mut Amounts, ignored: &mut Ignored) -> Result<(), ReadError> {

@@ -1,7 +1,7 @@
 //! The restart policy of a Compose service, and its delay.
 
 use super::text::{duration, whole};
-use crate::tree::{Ignored, misfit, note_others, one_of, read, text};
+use crate::tree::{Ignored, note_others, one_of, read, text, unexpected};
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::{hint, short};
 use switchyard_base::yaml::{Node, ReadError, Value};
@@ -28,7 +28,7 @@ pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadErro
     let (word, retries) = match word.split_once(':') {
         Some((word, retries)) => {
             let retries = retries.trim().parse();
-            (word, retries.map_err(|_| misfit(node, "on-failure:3, or another number of restarts"))?)
+            (word, retries.map_err(|_| unexpected(node, "on-failure:3, or another number of restarts"))?)
         }
         None => (word.as_str(), 0),
     };

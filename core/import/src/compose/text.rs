@@ -1,6 +1,6 @@
 //! Durations, numbers and booleans. Each may be a string, as it may come from a variable.
 
-use crate::tree::{self, misfit};
+use crate::tree::{self, unexpected};
 use switchyard_base::clock::{Duration, LONGEST};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
@@ -8,7 +8,7 @@ use switchyard_base::yaml::{Node, ReadError, Value};
 pub(super) fn whole(node: &Node, most: u32) -> Result<u32, ReadError> {
     let Value::Text(word) = &node.value else { return tree::whole(node, most) };
     let parsed = word.trim().parse().ok().filter(|number| *number <= most);
-    parsed.ok_or_else(|| misfit(node, &format!("a whole number from 0 to {most}")))
+    parsed.ok_or_else(|| unexpected(node, &format!("a whole number from 0 to {most}")))
 }
 
 /// Yes or no.
@@ -17,13 +17,13 @@ pub(super) fn flag(node: &Node) -> Result<bool, ReadError> {
     match word.trim().to_ascii_lowercase().as_str() {
         "true" | "yes" | "on" | "y" | "1" => Ok(true),
         "false" | "no" | "off" | "n" | "0" => Ok(false),
-        _ => Err(misfit(node, "true or false")),
+        _ => Err(unexpected(node, "true or false")),
     }
 }
 
 /// A length of time such as `1m30s`, `500ms` or `2h5m`.
 pub(super) fn duration(node: &Node) -> Result<Duration, ReadError> {
-    let wrong = || misfit(node, "a length of time such as 1m30s or 500ms");
+    let wrong = || unexpected(node, "a length of time such as 1m30s or 500ms");
     let text = match &node.value {
         Value::Text(text) => text.trim(),
         Value::Unsigned(0) => "0",

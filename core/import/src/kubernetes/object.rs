@@ -3,7 +3,7 @@
 
 use super::source;
 use super::value::at;
-use crate::tree::{entries, field, items, misfit, need, read, text};
+use crate::tree::{entries, field, items, need, read, text, unexpected};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// The label that tells the ReplicaSets of a Deployment apart.
@@ -120,7 +120,7 @@ fn add<'n, 'a>(
     match &node.value {
         Value::List(_) => return inner(node, kind, path),
         Value::Map(_) => {}
-        _ => return Err(misfit(node, "an object with its kind")),
+        _ => return Err(unexpected(node, "an object with its kind")),
     }
     let said = read(node, "kind", text)?;
     let Some(kind) = said.or_else(|| kind.map(str::to_owned)) else {

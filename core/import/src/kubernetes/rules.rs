@@ -6,7 +6,7 @@ use super::placement::selector;
 use super::pod::Converted;
 use super::quota::{self, Quota};
 use super::{Context, Placed, creation};
-use crate::tree::{Ignored, field, misfit, need, note_others, read, text, whole};
+use crate::tree::{Ignored, field, need, note_others, read, text, unexpected, whole};
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Budget, CONTAINERS, Match, Portion};
@@ -197,7 +197,7 @@ pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
 
 /// A number of pods, or a part of them such as 25%.
 pub fn portion(node: &Node) -> Result<Portion, ReadError> {
-    let wrong = || misfit(node, "a number of pods such as 2, or a part of them from 0% to 100%");
+    let wrong = || unexpected(node, "a number of pods such as 2, or a part of them from 0% to 100%");
     match &node.value {
         Value::Unsigned(count) => u16::try_from(*count).map(Portion::Count).map_err(|_| wrong()),
         Value::Text(word) => {

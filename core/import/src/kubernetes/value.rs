@@ -2,7 +2,7 @@
 
 use super::resource::is_cpu;
 use crate::quantity::quantity;
-use crate::tree::{entries, field, items, labels, misfit, read, whole};
+use crate::tree::{entries, field, items, labels, read, unexpected, whole};
 use switchyard_algorithms::kube::{Invalid, Labels, Quantities};
 use switchyard_base::order::Gather as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
@@ -65,12 +65,12 @@ pub fn seconds(node: &Node) -> Result<u32, ReadError> {
     match node.value {
         Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),
         Value::Negative(_) => Ok(0),
-        _ => whole(node, u32::MAX).map_err(|_| misfit(node, "a whole number")),
+        _ => whole(node, u32::MAX).map_err(|_| unexpected(node, "a whole number")),
     }
 }
 
 /// A moment as the API server writes it, `2026-03-01T09:30:00Z`, in seconds since 1970.
-pub fn moment(node: &Node, path: &[&str]) -> Option<i64> {
+pub fn timestamp(node: &Node, path: &[&str]) -> Option<i64> {
     let text = word(node, path)?;
     let number = |from: usize, digits: usize| text.get(from..from + digits)?.parse::<u16>().ok().map(i64::from);
     // In a year that begins in March the leap day is the last.

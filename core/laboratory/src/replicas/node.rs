@@ -66,7 +66,7 @@ impl Replicas {
     }
 
     fn carry_out(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) {
-        self.look(id, before);
+        self.observe(id, before);
         let mut snapshot = None;
         for effect in out.into_effects() {
             let node = Arc::make_mut(&mut self.nodes[id.index()]);
@@ -125,10 +125,10 @@ impl Replicas {
         }
     }
 
-    fn look(&mut self, id: ReplicaId, before: Status) {
+    fn observe(&mut self, id: ReplicaId, before: Status) {
         let replica = &self.nodes[id.index()].replica;
         let (now, has_leaders) = (replica.status(), replica.has_one_past());
-        if let Err(violation) = self.checker.look(id, replica) {
+        if let Err(violation) = self.checker.observe(id, replica) {
             self.breach(Guarantee::Log(violation.invariant), id);
         }
         let decides = now.role != Role::Follower || before.role != Role::Follower;

@@ -71,7 +71,7 @@ impl Node {
 
 impl Sim<'_> {
     /// Starts all nodes. n1 campaigns at once, so that a short run does not begin with an election timeout.
-    pub fn found(&mut self) {
+    pub fn start_nodes(&mut self) {
         let first = self.first_node();
         (first..first + self.nodes.len()).for_each(|lane| self.boot(lane));
         if !self.nodes.is_empty() {

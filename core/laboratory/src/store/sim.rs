@@ -175,7 +175,7 @@ impl<'a> Sim<'a> {
         for client in 0..clients {
             sim.after(store.clients.start, client, Event::Start);
         }
-        sim.found();
+        sim.start_nodes();
         sim
     }
 

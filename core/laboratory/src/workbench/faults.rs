@@ -41,7 +41,7 @@ impl Host<'_> {
         (member.health, member.starts) = (Health::Starting, member.starts + 1);
         member.init = self.run.journal.messages.len();
         let seed = Rng::at(self.script.seed, [u64::MAX - member.starts, node as u64]).bits();
-        self.nodes.tell(self.now, node, Input::Start(seed))?;
+        self.nodes.send_input(self.now, node, Input::Start(seed))?;
         self.request(node, "init", json!({"node_id": self.test.nodes[node], "node_ids": self.test.nodes}));
         Ok(())
     }
@@ -114,7 +114,7 @@ impl Host<'_> {
             Effect::Kill(node) if self.members[node].health != Health::Down => self.kill(node)?,
             Effect::Pause(node) if self.members[node].health == Health::Up => {
                 self.members[node].health = Health::Paused;
-                self.nodes.tell(self.now, node, Input::Pause)?;
+                self.nodes.send_input(self.now, node, Input::Pause)?;
             }
             Effect::Kill(_) | Effect::Pause(_) => return Ok(()),
             Effect::Cut(_) | Effect::Loss | Effect::Duplicate => {}
@@ -136,7 +136,7 @@ impl Host<'_> {
             Effect::Kill(node) => self.start(node),
             Effect::Pause(node) if self.members[node].health == Health::Paused => {
                 self.wake(node);
-                self.nodes.tell(self.now, node, Input::Resume)
+                self.nodes.send_input(self.now, node, Input::Resume)
             }
             _ => Ok(()),
         }
@@ -146,7 +146,7 @@ impl Host<'_> {
         self.members[node].health = Health::Down;
         self.workers[node].give_up();
         self.events.cancel_timer(node, ());
-        self.nodes.tell(self.now, node, Input::Kill)?;
+        self.nodes.send_input(self.now, node, Input::Kill)?;
         // The messages that waited are delivered to a node that is down, and so are dropped.
         let waiting = std::mem::take(&mut self.members[node].deferred);
         waiting.into_iter().try_for_each(|event| self.on_event(node, event))

@@ -172,7 +172,7 @@ impl<'a> Host<'a> {
             Event::Deliver(id, line) => self.on_deliver(id, &line)?,
             Event::Duplicate(id, line) => self.on_duplicate(lane, id, &line)?,
             Event::Alarm if self.members[lane].health == Health::Down => {}
-            Event::Alarm => self.nodes.tell(self.now, lane, Input::Alarm)?,
+            Event::Alarm => self.nodes.send_input(self.now, lane, Input::Alarm)?,
             Event::Timeout(client, msg_id) => self.on_timeout(client, msg_id)?,
             Event::Call(place) => self.on_call(place),
             Event::Begin(fault) => self.begin(fault)?,

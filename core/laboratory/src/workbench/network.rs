@@ -174,7 +174,7 @@ impl Host<'_> {
             |line: &str| serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent");
         match sent.to {
             Address::Node(node) if self.members[node].health == Health::Down => sent.delivery = Delivery::Dropped,
-            Address::Node(node) => self.nodes.tell(self.now, node, Input::Line(line))?,
+            Address::Node(node) => self.nodes.send_input(self.now, node, Input::Line(line))?,
             Address::Client(client) if self.test.workload == Workload::UniqueIds => {
                 self.on_answer(client, parsed(&quote_long_integers(line))["body"].take(), line)?;
             }
@@ -190,7 +190,7 @@ impl Host<'_> {
             return Ok(());
         }
         self.run.journal.duplicates.push((id, self.now));
-        self.nodes.tell(self.now, node, Input::Line(line))
+        self.nodes.send_input(self.now, node, Input::Line(line))
     }
 
     fn on_request(&mut self, service: usize, message: &Value) {

@@ -5,7 +5,7 @@ use switchyard_base::clock::Time;
 /// The nodes of a run, by their places in [`Test::nodes`](super::Test::nodes).
 pub trait Nodes {
     /// Hands a node an input. It does not wait for what the node does with it.
-    fn tell(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort>;
+    fn send_input(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort>;
 
     /// The next output of any node, with its time; none once `until` has come without one.
     ///

@@ -16,7 +16,7 @@ struct Flood {
 }
 
 impl Nodes for Flood {
-    fn tell(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
+    fn send_input(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
         if input == Input::Kill {
             self.nodes.remove(&node);
         }

@@ -3,7 +3,7 @@
 //! An attempt passes if it is at most `tolerance` before the theoretical arrival time, which then moves on by `interval`. That is
 //! a bucket of 1 + `tolerance` / `interval` tokens. A refused attempt moves nothing.
 
-use super::{Admitter, Arrival, unless};
+use super::{Admitter, Arrival, reject_if};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
@@ -45,7 +45,7 @@ impl Gcra {
 
 impl Admitter for Gcra {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
-        unless(!self.arrive(arrival.now).is_zero(), Failure::RateLimited)
+        reject_if(!self.arrive(arrival.now).is_zero(), Failure::RateLimited)
     }
 
     fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {

@@ -3,7 +3,7 @@
 //! Beyer et al., *Site Reliability Engineering*, chapter 21, on criticality. Priority 0 and below is refused at `limit`, and each
 //! further level at half the length of the one before. A share `reserve` of all attempts counts as priority 0, so that no level starves.
 
-use super::{Admitter, Arrival, unless};
+use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Measure, Param};
 
@@ -41,7 +41,7 @@ impl Shedder {
 impl Admitter for Shedder {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         let priority = if arrival.draw < self.reserve { 0 } else { arrival.priority };
-        unless(arrival.queue >= self.limit_at(priority), Failure::Shed)
+        reject_if(arrival.queue >= self.limit_at(priority), Failure::Shed)
     }
 
     fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {

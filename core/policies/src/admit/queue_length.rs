@@ -3,7 +3,7 @@
 //! Beyer et al., *Site Reliability Engineering*, chapter 22. The limit bounds the wait. If `limit` × service time is below the
 //! clients' timeout, no work is done for a client that has left.
 
-use super::{Admitter, Arrival, unless};
+use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Measure, Param};
 
@@ -22,7 +22,7 @@ struct TailDrop(u32);
 
 impl Admitter for TailDrop {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
-        unless(arrival.queue >= self.0, Failure::Shed)
+        reject_if(arrival.queue >= self.0, Failure::Shed)
     }
 
     fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {

@@ -3,7 +3,7 @@
 //! Floyd and Jacobson (1993). Between `min` and `max` the probability p rises to `max_p`, and is raised to p / (1 − count × p) with the
 //! count of arrivals since the last drop, which spaces drops evenly. The paper's decay during idle time is left out.
 
-use super::{Admitter, Arrival, unless};
+use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
 
@@ -52,7 +52,7 @@ impl Admitter for Red {
         if drops {
             self.count = 0.0;
         }
-        unless(drops, Failure::Shed)
+        reject_if(drops, Failure::Shed)
     }
 
     fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {

@@ -3,7 +3,7 @@
 //! Tanenbaum and Wetherall, *Computer Networks*, section 5.4. The bucket starts full. A refused attempt takes nothing, and a
 //! token that is complete at this very moment counts.
 
-use super::{Admitter, Arrival, RATE, unless};
+use super::{Admitter, Arrival, RATE, reject_if};
 use switchyard_base::clock::Time;
 use switchyard_base::failure::Failure;
 use switchyard_base::policy::{Entry, Measure, Param, Values};
@@ -50,7 +50,7 @@ impl Bucket {
 
 impl Admitter for Bucket {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
-        unless(self.take(arrival.now, 1.0).is_err(), Failure::RateLimited)
+        reject_if(self.take(arrival.now, 1.0).is_err(), Failure::RateLimited)
     }
 
     fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {

@@ -23,29 +23,28 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
 #[derive(Clone)]
 pub struct Throttle {
     pub tokens: u32,
-    most: u32,
+    max: u32,
     ratio: u32,
 }
 
 impl Throttle {
     pub fn new(values: &Values) -> Self {
-        let [most, ratio] = [0, 1].map(|place| floor(values.real(place) * 1e3));
-        Self { tokens: most, most, ratio }
+        let [max, ratio] = [0, 1].map(|place| floor(values.real(place) * 1e3));
+        Self { tokens: max, max, ratio }
     }
 }
 
 impl Gate for Throttle {
     fn permit(&mut self, call: &Call) -> Permit {
-        Permit::unless(call.retry && 2 * self.tokens <= self.most, Failure::BudgetSpent)
+        Permit::unless(call.retry && 2 * self.tokens <= self.max, Failure::BudgetSpent)
     }
 
     fn on_ended(&mut self, ended: &Ended) {
-        self.tokens =
-            if ended.ok { self.most.min(self.tokens + self.ratio) } else { self.tokens.saturating_sub(1_000) };
+        self.tokens = if ended.ok { self.max.min(self.tokens + self.ratio) } else { self.tokens.saturating_sub(1_000) };
     }
 
     fn level(&self, _call: &Call) -> [f64; 2] {
-        [self.tokens, self.most].map(|thousandths| f64::from(thousandths) / 1e3)
+        [self.tokens, self.max].map(|thousandths| f64::from(thousandths) / 1e3)
     }
 }
 

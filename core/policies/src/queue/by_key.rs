@@ -58,6 +58,6 @@ impl QueueDiscipline for ByKey {
 }
 
 /// A moment as a key: [`Time::NEVER`] comes last.
-pub(super) fn moment(time: Time) -> i64 {
+pub(super) fn time_key(time: Time) -> i64 {
     i64::try_from(time.0).unwrap_or(i64::MAX)
 }

@@ -12,7 +12,7 @@
 //! come last. On one worker it meets all deadlines that can be met, as far as ticks are short; the laxity is that on a worker
 //! of speed 1.
 
-use super::by_key::moment;
+use super::by_key::time_key;
 use super::kinetic::{Kinetic, Order};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
@@ -53,7 +53,7 @@ struct LeastLaxity {
 const RUNS: i64 = 1;
 
 fn ran_until(now: Time) -> i64 {
-    -1 - moment(now)
+    -1 - time_key(now)
 }
 
 /// All that wait lose laxity alike: their order only changes after a moment at which a tick ended.
@@ -68,7 +68,7 @@ impl Laxity {
         if item.deadline == Time::NEVER {
             return i64::MAX;
         }
-        let laxity = moment(item.deadline).saturating_sub(moment(now)).saturating_sub(item.remaining.0 as i64);
+        let laxity = time_key(item.deadline).saturating_sub(time_key(now)).saturating_sub(item.remaining.0 as i64);
         match item.mark == RUNS || item.mark == ran_until(now) {
             true => laxity.saturating_sub(self.hysteresis.0 as i64),
             false => laxity,

@@ -9,7 +9,7 @@
 //! come last. An arrival takes the worker only when its period is strictly shorter; ties go to the earlier arrival, then
 //! to the lower id. A task that is past its deadline runs on. Locks, and so priority inheritance, are left out.
 
-use super::by_key::{ByKey, moment};
+use super::by_key::{ByKey, time_key};
 use super::{Item, QueueDiscipline};
 use switchyard_base::clock::Time;
 use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
@@ -35,7 +35,7 @@ fn period(item: &Item) -> i64 {
 fn relative_deadline(item: &Item) -> i64 {
     match item.deadline {
         Time::NEVER => i64::MAX,
-        deadline => moment(deadline) - moment(item.arrival),
+        deadline => time_key(deadline) - time_key(item.arrival),
     }
 }
 

@@ -12,14 +12,14 @@ const QUEUES: f64 = 200.0;
 /// The most tasks of all jobs together.
 const TASKS: f64 = 1_000_000.0;
 
-pub(super) fn check(scenario: &Scenario, batch: &Batch, room: &LargestNodes, regions: &Regions) -> Checked {
+pub(super) fn check(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> Checked {
     if scenario.policies.binding != Binding::Late {
         return Err(Problem::new("policies.binding", "jobs wait until nodes have room: say binding: late"));
     }
     if batch.speculate && scenario.until.is_none() {
         return Err(Problem::new("until", "speculation runs while a job is open: set until to end the run"));
     }
-    check_rules(batch).and_then(|()| check_jobs(scenario, batch, room, regions)).map_err(|it| it.within("batch"))
+    check_rules(batch).and_then(|()| check_jobs(scenario, batch, largest, regions)).map_err(|it| it.within("batch"))
 }
 
 fn check_rules(batch: &Batch) -> Checked {
@@ -46,7 +46,7 @@ fn check_rules(batch: &Batch) -> Checked {
     range("stragglers.slowdown", stragglers.slowdown, 1.0, 1_000.0)
 }
 
-fn check_jobs(scenario: &Scenario, batch: &Batch, room: &LargestNodes, regions: &Regions) -> Checked {
+fn check_jobs(scenario: &Scenario, batch: &Batch, largest: &LargestNodes, regions: &Regions) -> Checked {
     range("jobs", batch.jobs.len() as f64, 1.0, JOBS)?;
     let mut tasks = 0.0;
     for (place, job) in batch.jobs.iter().enumerate() {
@@ -56,7 +56,7 @@ fn check_jobs(scenario: &Scenario, batch: &Batch, room: &LargestNodes, regions: 
             let traits = job.traits_of(stage);
             range("tasks", stage.tasks.into(), 1.0, TASKS - tasks)
                 .and_then(|()| check_traits(&traits, regions))
-                .and_then(|()| room.check(&traits))
+                .and_then(|()| largest.check(&traits))
                 .and_then(|()| check_stage(scenario, stage))
                 .map_err(|problem| within(problem.within(place).within("stages")))?;
             tasks += f64::from(stage.tasks);

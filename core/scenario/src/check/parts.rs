@@ -60,7 +60,7 @@ impl Source {
     pub(super) fn check(
         &self,
         scenario: &Scenario,
-        room: &LargestNodes,
+        largest: &LargestNodes,
         regions: &Regions,
         tasks: &mut usize,
     ) -> Checked {
@@ -70,7 +70,7 @@ impl Source {
         let is_called = || scenario.workload.iter().any(|other| other.calls.as_ref() == Some(&self.class));
         match (&self.arrivals, self.tasks.is_empty()) {
             (None, true) if self.think.is_some() || is_called() => {
-                room.check(&defaults)?;
+                largest.check(&defaults)?;
                 self.check_keys()?;
                 // A class that is only called ends with its callers.
                 self.check_drawn(if self.think.is_some() { scenario.until } else { Some(Time::NEVER) })
@@ -79,9 +79,9 @@ impl Source {
             (Some(_), false) => {
                 Err(Problem::new("arrivals", "a source has tasks or arrivals, not both: write two sources"))
             }
-            (None, false) => self.check_written(&defaults, room, regions, tasks),
+            (None, false) => self.check_written(&defaults, largest, regions, tasks),
             (Some(arrivals), true) => {
-                room.check(&defaults)?;
+                largest.check(&defaults)?;
                 self.check_keys()?;
                 arrivals.check().map_err(|fault| distribution_problem(fault, arrivals.kind()).within("arrivals"))?;
                 self.check_drawn(scenario.until)
@@ -92,7 +92,7 @@ impl Source {
     fn check_written(
         &self,
         defaults: &TaskTraits,
-        room: &LargestNodes,
+        largest: &LargestNodes,
         regions: &Regions,
         tasks: &mut usize,
     ) -> Checked {
@@ -127,7 +127,7 @@ impl Source {
             let traits = traits.or(*defaults);
             let need = (traits.cpu, traits.memory, traits.disk);
             if last != Some(need) {
-                room.check(&traits).map_err(fault)?;
+                largest.check(&traits).map_err(fault)?;
                 last = Some(need);
             }
         }

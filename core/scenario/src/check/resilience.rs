@@ -83,13 +83,13 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> Checked {
     ] {
         input.map_or(Ok(()), |input| setting.takes(&input)).map_err(|problem| problem.within(path))?;
     }
-    let mut room = CLIENTS;
+    let mut largest = CLIENTS;
     for (place, source) in scenario.workload.iter().enumerate() {
         let clients = f64::from(source.clients.unwrap_or(1));
         let checked =
-            range("clients", clients, 1.0, room.max(1.0)).and_then(|()| check_source(scenario, source, &setting));
+            range("clients", clients, 1.0, largest.max(1.0)).and_then(|()| check_source(scenario, source, &setting));
         checked.map_err(|problem| problem.within(place).within("workload"))?;
-        room -= clients;
+        largest -= clients;
     }
     for (place, alarm) in scenario.alarms.iter().enumerate() {
         check_alarm(alarm).map_err(|problem| problem.within(place).within("alarms"))?;

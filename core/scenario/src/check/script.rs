@@ -32,7 +32,7 @@ pub(super) fn check(
     scenario: &Scenario,
     steps: &[Step],
     (names, controls): (Vec<String>, Vec<String>),
-    room: &LargestNodes,
+    largest: &LargestNodes,
     regions: &Regions,
     tasks: usize,
 ) -> Checked {
@@ -138,7 +138,7 @@ pub(super) fn check(
             Input::Slow(slow) => roster.check_slow(slow, step.at).map_err(|problem| problem.within("slow")),
             Input::RemoveNode(name) => roster.remove(name, step.at),
             Input::Submit(submit) => {
-                check_submit(submit, scenario, room, regions, &mut tasks).map_err(|problem| problem.within("submit"))
+                check_submit(submit, scenario, largest, regions, &mut tasks).map_err(|problem| problem.within("submit"))
             }
             Input::SetPlace(policy) => scenario.policies.takes(policy).map_err(|problem| problem.within("set_place")),
             Input::AddNode(_) | Input::SetQueue(_) | Input::SetBalance(_) | Input::SetPredict(_) => Ok(()),
@@ -413,7 +413,7 @@ fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> Checked {
 fn check_submit(
     submit: &Submit,
     scenario: &Scenario,
-    room: &LargestNodes,
+    largest: &LargestNodes,
     regions: &Regions,
     tasks: &mut usize,
 ) -> Checked {
@@ -431,5 +431,5 @@ fn check_submit(
     }
     let traits = submit.traits();
     check_traits(&traits, regions)?;
-    room.check(&traits)
+    largest.check(&traits)
 }

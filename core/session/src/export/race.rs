@@ -47,7 +47,7 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
         write!(out, "{head:>width$}  ")?;
     }
     let (shortfalls, reserves) = (table.shortfalls(), has_tasks && scenario.reserves_cpu());
-    for (place, figure) in figures(&table.lanes) {
+    for (place, figure) in metrics(&table.lanes) {
         if is_worth_a_line(table, place) && (has_tasks || figure.is_optional()) {
             write!(
                 out,
@@ -168,7 +168,7 @@ pub(super) fn heads(out: &mut String, names: &[&str], width: usize) -> Result<Ve
 }
 
 /// The figures with their places: optional ones only where a lane has them.
-fn figures(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
+fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
     FIGURES[..WORK]
         .iter()
         .enumerate()
@@ -239,7 +239,7 @@ fn describe_difference(parted: &FirstDifference, first: &str) -> String {
 
 /// The figures that are estimated, and then the paired differences, for the columns of CSV.
 fn columns(table: &Table) -> Vec<String> {
-    let names = figures(&table.lanes).map(|(_, figure)| figure.key);
+    let names = metrics(&table.lanes).map(|(_, figure)| figure.key);
     let spread = |key: &str| [key.to_owned(), format!("{key}_low"), format!("{key}_high")];
     let rest = ["sooner", "alike", "later", "first_difference", "fingerprint"].map(str::to_owned);
     let head = ["lane".to_owned(), "seeds".to_owned()];
@@ -257,7 +257,7 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
     let has_undone = shortfalls.iter().any(Option::is_some);
     csv.write_record(columns(table).into_iter().chain(has_undone.then(|| "undone".to_owned()))).map_err(io_error)?;
     for (lane, shortfall) in table.lanes.iter().zip(shortfalls) {
-        let estimates = figures(&table.lanes)
+        let estimates = metrics(&table.lanes)
             .map(|(place, _)| lane.figures[place])
             .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
@@ -325,7 +325,7 @@ fn lane((lane, shortfall): (&Row, Option<Work>)) -> Value {
     json!({
         "name": lane.setting.name,
         "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).gather::<Map<_, _>>(),
-        "figures": figures(std::slice::from_ref(lane)).map(figure).gather::<Map<_, _>>(),
+        "figures": metrics(std::slice::from_ref(lane)).map(figure).gather::<Map<_, _>>(),
         "shortfall": shortfall,
         "against_first": paired,
         "first_difference": parted,

@@ -33,10 +33,8 @@ pub(in super::super) fn ketama(case: &JsonInput) -> Result<Answer, Problem> {
     let weights = weights(case, servers.len())?;
     let total: u64 = weights.iter().map(|weight| u64::from(*weight)).sum();
     if total * POINTS > POINTS_MAX {
-        let most = POINTS_MAX / POINTS;
-        return Err(
-            case.problem_at("weights", format!("{total} in all: expected at most {most}, {POINTS} points each"))
-        );
+        let max = POINTS_MAX / POINTS;
+        return Err(case.problem_at("weights", format!("{total} in all: expected at most {max}, {POINTS} points each")));
     }
     picks(case, "ketama", &servers, &weights)
 }
@@ -72,7 +70,7 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let minimum = case.whole("minimum_ring_size", 1, POINTS_MAX as i64)?;
     let maximum = case.optional("maximum_ring_size")?;
     let maximum = maximum.map(|given| given.as_whole(minimum, POINTS_MAX as i64)).transpose()?;
-    let size = ring_hash::scale(weights.iter().copied(), minimum as u64, maximum.map_or(u64::MAX, |most| most as u64));
+    let size = ring_hash::scale(weights.iter().copied(), minimum as u64, maximum.map_or(u64::MAX, |max| max as u64));
     if size > POINTS_MAX as f64 {
         let message = format!("so uneven weights make a ring of {size:.0} points: expected at most {POINTS_MAX}");
         return Err(case.problem_at("weights", message));
@@ -80,7 +78,7 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let hashes = list(case, "hashes", 0, KEYS_MAX)?;
     let hosts: Vec<_> =
         (0..).map(NodeId).zip(hosts).zip(weights).map(|((id, name), weight)| (id, name, weight)).collect();
-    let ring = ring_hash::ring(function, &hosts, minimum as u64, maximum.map_or(POINTS_MAX, |most| most as u64));
+    let ring = ring_hash::ring(function, &hosts, minimum as u64, maximum.map_or(POINTS_MAX, |max| max as u64));
     let pair = |at: u64, node: NodeId| Answer::List(vec![Answer::Text(at.to_string()), number(node.index())]);
     let pick = |given: &JsonInput| {
         let hash = given.as_u64()?;
@@ -167,8 +165,8 @@ fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
     }
 }
 
-fn list<'a>(case: &JsonInput<'a>, key: &str, least: usize, most: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
-    within(case, key, case.list(key)?, least, most)
+fn list<'a>(case: &JsonInput<'a>, key: &str, least: usize, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
+    within(case, key, case.list(key)?, least, max)
 }
 
 fn within<'a>(
@@ -176,16 +174,16 @@ fn within<'a>(
     key: &str,
     items: Vec<JsonInput<'a>>,
     least: usize,
-    most: usize,
+    max: usize,
 ) -> Result<Vec<JsonInput<'a>>, Problem> {
-    match (least..=most).contains(&items.len()) {
+    match (least..=max).contains(&items.len()) {
         true => Ok(items),
-        false => Err(case.problem_at(key, format!("expected {least} to {most} of them, not {}", items.len()))),
+        false => Err(case.problem_at(key, format!("expected {least} to {max} of them, not {}", items.len()))),
     }
 }
 
-fn texts<'a>(case: &JsonInput<'a>, key: &str, least: usize, most: usize) -> Result<Vec<&'a str>, Problem> {
-    list(case, key, least, most)?.iter().map(JsonInput::as_text).collect()
+fn texts<'a>(case: &JsonInput<'a>, key: &str, least: usize, max: usize) -> Result<Vec<&'a str>, Problem> {
+    list(case, key, least, max)?.iter().map(JsonInput::as_text).collect()
 }
 
 /// Whether so many times so many are few enough to be looked at.

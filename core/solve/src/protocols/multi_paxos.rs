@@ -16,13 +16,13 @@ const INSTANCES: u64 = 10_000;
 struct Case {
     servers: Servers,
     /// The highest instance that it may name.
-    most: u64,
+    max: u64,
 }
 
 pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
     let given = case.field("given", "an object")?;
     let compacted = Index(given.count_or("compacted", 0)?);
-    let reader = Case { servers: Servers::voters(case)?, most: compacted.0 + INSTANCES };
+    let reader = Case { servers: Servers::voters(case)?, max: compacted.0 + INSTANCES };
     let servers = &reader.servers;
     let mut disk = Storage::default();
     disk.write(Write::Promise(given.or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?));
@@ -67,8 +67,8 @@ pub(crate) fn vector(case: &JsonInput) -> Read<Answer> {
 impl Case {
     fn instances<'a>(&self, given: &JsonInput<'a>, key: &str) -> Read<Vec<(Index, JsonInput<'a>)>> {
         let instance = |(key, value): (String, JsonInput<'a>)| match key.parse() {
-            Ok(index) if (1..=self.most).contains(&index) => Ok((Index(index), value)),
-            _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.most))),
+            Ok(index) if (1..=self.max).contains(&index) => Ok((Index(index), value)),
+            _ => Err(value.problem(format!("expected an instance from 1 to {} as the key", self.max))),
         };
         given.or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
@@ -82,7 +82,7 @@ impl Case {
 
     fn message(&self, event: &JsonInput) -> Read<Message<String, ()>> {
         let ballot = self.servers.ballot(event, "ballot");
-        let instance = || event.whole("instance", 1, self.most as i64).map(|index| Index(index as u64));
+        let instance = || event.whole("instance", 1, self.max as i64).map(|index| Index(index as u64));
         Ok(match event.text("type")? {
             "Prepare" => Message::Prepare { ballot: ballot?, first: event.index("first")? },
             "Promise" => {

@@ -15,7 +15,7 @@ const PARSED: u64 = 8;
 /// A log or a table, loaded.
 pub fn log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
-    let (mut size, mut line) = (Length { read: 0, most: limit / 4 }, 0);
+    let (mut size, mut line) = (Length { read: 0, max: limit / 4 }, 0);
     let (mut line_feeds, mut returns) = (0, 0);
     incoming.loaded(|block| {
         size.add(block)?;
@@ -36,7 +36,7 @@ pub fn log(incoming: Incoming) -> io::Result<Incoming> {
 /// All bytes of a scenario. It may be twice as long as a log, since it says the same in more words.
 pub fn scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     let limit = memory::limit().0;
-    let (mut size, mut tasks) = (Length { read: 0, most: limit / 2 }, 0);
+    let (mut size, mut tasks) = (Length { read: 0, max: limit / 2 }, 0);
     let loaded = incoming.loaded(|block| {
         // Every task has this key.
         tasks += String::from_utf8_lossy(block).matches("work:").count() as u64;
@@ -50,15 +50,15 @@ pub fn scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
 
 struct Length {
     read: u64,
-    most: u64,
+    max: u64,
 }
 
 impl Length {
     fn add(&mut self, block: &[u8]) -> io::Result<()> {
         self.read += block.len() as u64;
         memory::allow(block.len() as u64 * PARSED);
-        match self.read > self.most {
-            true => Err(too_much(format_args!("more than {}", Size(self.most)))),
+        match self.read > self.max {
+            true => Err(too_much(format_args!("more than {}", Size(self.max)))),
             false => Ok(()),
         }
     }

@@ -240,7 +240,7 @@ impl<'a> Cluster<'a> {
 }
 
 impl Nodes for Cluster<'_> {
-    fn tell(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
+    fn send_input(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
         if let Some(progress) = self.setup.progress {
             progress.update(|| format!("seed {} is at {:.1} s of its run", self.setup.seed, now.as_secs_f64()));
         }

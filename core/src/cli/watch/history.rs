@@ -26,7 +26,7 @@ impl History {
         Self { every, moments: Vec::new(), series: vec![BTreeMap::new(); FAMILIES.len()] }
     }
 
-    pub fn due(&self) -> Time {
+    pub fn next_sample(&self) -> Time {
         Time(self.every.0.saturating_mul(self.moments.len() as u64))
     }
 

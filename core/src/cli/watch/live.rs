@@ -46,7 +46,7 @@ impl Live {
         Ok(Self { latest, clock: Stopwatch::start(), speed: options.speed, linger, looks: 0 })
     }
 
-    pub fn due(&self) -> Time {
+    pub fn next_sample(&self) -> Time {
         Time((self.looks as f64 * REFRESH * self.speed) as u64)
     }
 

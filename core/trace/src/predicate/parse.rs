@@ -36,7 +36,7 @@ fn whole<T>(text: &str, read: impl FnOnce(&mut Parser) -> Read<T>) -> Read<T> {
     let read = read(&mut parser)?;
     match parser.tokens.get(parser.next) {
         None => Ok(read),
-        Some(_) => Err(parser.misfit("\"and\", \"or\" or the end")),
+        Some(_) => Err(parser.unexpected("\"and\", \"or\" or the end")),
     }
 }
 
@@ -102,7 +102,7 @@ impl Parser {
             self.next = start;
         }
         let names = EventCategory::ALL.map(EventCategory::name);
-        Err(self.misfit(&format!("one of {}", names.join(", "))))
+        Err(self.unexpected(&format!("one of {}", names.join(", "))))
     }
 
     /// So many of a kind; `None` when the text does not begin like that.
@@ -124,7 +124,7 @@ impl Parser {
         };
         let (Some((how, number)), Some(kind)) = (count, self.kind()) else {
             if how.is_some() || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no")) {
-                return Err(self.misfit("a count, such as 2 leaders or 3 workers down"));
+                return Err(self.unexpected("a count, such as 2 leaders or 3 workers down"));
             }
             self.next = start;
             return Ok(None);
@@ -166,7 +166,7 @@ impl Parser {
             () if self.take(">") || self.take("above") || self.phrase(["more", "than"]) => Comparison::More,
             () if self.take("!=") || is && self.take("not") => Comparison::Unequal,
             () if self.take("=") || is => Comparison::Equal,
-            () => return Err(self.misfit("a comparison such as > 10")),
+            () => return Err(self.unexpected("a comparison such as > 10")),
         };
         Ok(how)
     }
@@ -237,7 +237,7 @@ impl Parser {
                 Some(TokenKind::Word(word)) => hint(word, &known),
                 _ => String::new(),
             };
-            self.misfit(&format!("{what}, one of {}{near}", known.join(", ")))
+            self.unexpected(&format!("{what}, one of {}{near}", known.join(", ")))
         })
     }
 
@@ -250,7 +250,7 @@ impl Parser {
     }
 
     fn name(&mut self, what: &str) -> Read<Name> {
-        self.any_name().ok_or_else(|| self.misfit(what))
+        self.any_name().ok_or_else(|| self.unexpected(what))
     }
 
     fn take(&mut self, word: &str) -> bool {
@@ -269,10 +269,10 @@ impl Parser {
     }
 
     fn need(&mut self, sign: &str) -> Read<()> {
-        if self.take(sign) { Ok(()) } else { Err(self.misfit(&format!("{sign:?}"))) }
+        if self.take(sign) { Ok(()) } else { Err(self.unexpected(&format!("{sign:?}"))) }
     }
 
-    fn misfit(&self, expected: &str) -> ParseError {
+    fn unexpected(&self, expected: &str) -> ParseError {
         let found = self.tokens.get(self.next).map(|token| match &token.what {
             TokenKind::Word(text) | TokenKind::Name(text) => format!("{:?} was found", short(text)),
             TokenKind::Number(value) => format!("the number {value} was found"),

@@ -106,10 +106,10 @@ impl World {
             plan: Arc::new(plan),
         }));
         for (place, job) in (0..).zip(&spec.jobs) {
-            self.due(job.arrival, Timer::Stage(place));
+            self.set_timer_at(job.arrival, Timer::Stage(place));
         }
         if spec.speculate {
-            self.due(Time::ZERO + spec.late.every, Timer::Speculate);
+            self.set_timer_at(Time::ZERO + spec.late.every, Timer::Speculate);
         }
         Ok(())
     }

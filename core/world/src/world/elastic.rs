@@ -73,9 +73,9 @@ impl World {
             self.after(scaler.every, Timer::ScaleService(place));
         }
         if !spec.pools.is_empty() {
-            self.due(Time::ZERO, Timer::ScaleNodes);
+            self.set_timer_at(Time::ZERO, Timer::ScaleNodes);
         }
-        self.due(Time::ZERO, Timer::Sample);
+        self.set_timer_at(Time::ZERO, Timer::Sample);
     }
 
     fn elastic(&self) -> &Elastic {
@@ -123,7 +123,7 @@ impl World {
     }
 
     fn after(&mut self, delay: Duration, timer: Timer) {
-        self.due(self.now + delay, timer);
+        self.set_timer_at(self.now + delay, timer);
     }
 
     /// Tells what a controller decided.
@@ -132,7 +132,13 @@ impl World {
         self.incident(sink, site, cause, Incident::Elastic(what))
     }
 
-    fn happened(&mut self, sink: &mut AnySink<'_>, node: NodeId, cause: Option<Seq>, what: Adjustment) -> Option<Seq> {
+    fn emit_adjustment(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        node: NodeId,
+        cause: Option<Seq>,
+        what: Adjustment,
+    ) -> Option<Seq> {
         self.incident(sink, Site::Worker(node), cause, Incident::Elastic(what))
     }
 }

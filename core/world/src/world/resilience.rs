@@ -192,7 +192,7 @@ impl World {
     }
 
     /// Sets a timer, unless its moment is never. At one instant answers come before timeouts.
-    pub(super) fn due(&mut self, at: Time, due: Timer) -> TimerId {
+    pub(super) fn set_timer_at(&mut self, at: Time, due: Timer) -> TimerId {
         let rank = if matches!(due, Timer::Answer(_) | Timer::Call(_)) { Rank::Completion } else { Rank::Timer };
         if at.0 >= switchyard_base::clock::LONGEST {
             TimerId::NONE

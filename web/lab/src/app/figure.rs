@@ -40,7 +40,7 @@ impl Lab {
                     </h2>
                     <p class="soft" data-testid="summary">{ &story.summary }</p>
                 </div>
-                if !self.embedded && story.holds != Some(false) && !about.conditions.is_empty() && seen.look.origin != Origin::Search {
+                if !self.embedded && story.holds != Some(false) && !about.conditions.is_empty() && seen.view_settings.origin != Origin::Search {
                     <p class="soft nudge">
                         { translate!(language, "This is one run of many. ", "这只是许多次运行中的一次。") }
                         <button class="link" onclick={|_| browser::press("#hunt.main")}>{ translate!(language, "Hunt through the others", "搜寻其他运行") }</button>
@@ -59,7 +59,7 @@ impl Lab {
     /// In the place of a picture: a setting has no run before a search finds one, and the playground shows the scheduler's.
     fn placeholder(&self, seen: &Seen) -> Html {
         let (language, about) = (self.language, &seen.shown.about);
-        let is_finding = seen.look.origin == Origin::Search;
+        let is_finding = seen.view_settings.origin == Origin::Search;
         let (headline, words) = match (&about.playground, is_finding) {
             (Some(_), true) => (
                 translate!(language, "The hunt has found a run.", "已找到一次运行。"),

@@ -24,16 +24,16 @@ impl Lab {
     pub(super) fn ask_for_figure(&mut self, cx: &Context<Self>) {
         let Some(seen) = &self.seen else { return };
         let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
-        let options = DrawOptions { theme, width: SAVED_WIDTH, ..self.draw_options(&seen.look) };
-        let source = seen.look.source.clone();
+        let options = DrawOptions { theme, width: SAVED_WIDTH, ..self.draw_options(&seen.view_settings) };
+        let source = seen.view_settings.source.clone();
         self.connection(cx).ask(&Request::Figure(options), &source);
     }
 
     pub(super) fn save_text(&mut self) {
-        let Some(Seen { look, shown, .. }) = &self.seen else { return };
+        let Some(Seen { view_settings, shown, .. }) = &self.seen else { return };
         let about = &shown.about;
         let is_scenario = about.playground.is_some() || about.explorable || !about.conditions.is_empty();
-        let text = about.text.as_deref().map_or_else(|| look.source.clone(), Source::from);
+        let text = about.text.as_deref().map_or_else(|| view_settings.source.clone(), Source::from);
         self.save(&text, if is_scenario { "yaml" } else { "txt" });
     }
 

@@ -114,7 +114,7 @@ impl Lab {
             file.map(Message::OpenFile)
         });
         let summary = self.seen.as_ref().map_or("", |seen| seen.shown.about.summary.of(language));
-        let is_finding = self.seen.as_ref().is_some_and(|seen| seen.look.origin == Origin::Search);
+        let is_finding = self.seen.as_ref().is_some_and(|seen| seen.view_settings.origin == Origin::Search);
         let searched = self.searched.as_ref().filter(|_| is_finding);
         html! {
             <div class="subject">
@@ -164,18 +164,19 @@ impl Lab {
     /// Futures are sampled from a run that has randomness in it. The first condition is a violation, so a run without one
     /// has no curve for that one.
     fn futures(&self, seen: &Seen, Searched { about, condition, .. }: &Searched) -> Html {
-        let holds = seen.shown.story.as_ref().map_or(seen.look.origin != Origin::Search, |it| it.holds != Some(false));
+        let holds =
+            seen.shown.story.as_ref().map_or(seen.view_settings.origin != Origin::Search, |it| it.holds != Some(false));
         let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
         if seen.shown.about.conditions.is_empty() || condition.is_empty() || (holds && is_first) {
             return Html::default();
         }
         let suggested = about.conditions.iter().find(|it| it.en == *condition);
         let worded = suggested.map_or(condition.as_str(), |it| it.of(self.language)).to_owned();
-        html! { <Futures source={seen.look.source.clone()} condition={condition.clone()} {worded} options={self.draw_options(&seen.look)} /> }
+        html! { <Futures source={seen.view_settings.source.clone()} condition={condition.clone()} {worded} options={self.draw_options(&seen.view_settings)} /> }
     }
 
     fn share(&self, cx: &Context<Self>, seen: &Seen) -> Html {
-        let query = Query { view: seen.shown.view, ..seen.look.query.clone() };
+        let query = Query { view: seen.shown.view, ..seen.view_settings.query.clone() };
         let link = self.link().filter(|_| seen.drawing.is_some());
         let snippet = link.map(|link| query.snippet(&browser::page(), link, self.title(), self.language));
         let save_figure = seen.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));

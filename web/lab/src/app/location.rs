@@ -19,7 +19,7 @@ impl Lab {
 
     /// The whole address of what is seen.
     pub(super) fn address(&self) -> Option<String> {
-        Some(self.seen.as_ref()?.look.query.address(&browser::page(), self.link()?))
+        Some(self.seen.as_ref()?.view_settings.query.address(&browser::page(), self.link()?))
     }
 
     /// Another subject is an `entry` of the browser's history; another look at the same one is not.

@@ -163,7 +163,7 @@ impl Gantt<'_> {
                 let down = bar_area(scale, area.inset(0.0, 1.0), (from, to.unwrap_or(self.known_until)));
                 let first = pen.count();
                 if down.width > 0.5 {
-                    pen.hatch(down, 8.0, Style::line(Colour::Bad, 2.0).pale(0.35));
+                    pen.hatch(down, 8.0, Style::line(Colour::Bad, 2.0).opacity(0.35));
                     has_outage = true;
                 }
                 if from >= self.now && pen.count() > first {
@@ -216,8 +216,8 @@ fn future() -> Element {
 fn style(span: &Span) -> Style {
     let colour = Colour::class(span.class.0);
     match span.outcome {
-        Outcome::Lost => Style::fill(colour).thin(0.4).edge(Colour::Bad, 1.4).dash("3 2"),
-        _ if span.stretch == TaskPhase::Io => Style::fill(colour).thin(0.28).edge(colour, 1.2).dash("2 2"),
+        Outcome::Lost => Style::fill(colour).fill_opacity(0.4).edge(Colour::Bad, 1.4).dash("3 2"),
+        _ if span.stretch == TaskPhase::Io => Style::fill(colour).fill_opacity(0.28).edge(colour, 1.2).dash("2 2"),
         _ => Style::fill(colour),
     }
 }

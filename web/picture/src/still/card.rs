@@ -24,18 +24,18 @@ pub fn card(
     let off = matches!(condition, "crashed" | "suspected");
     pen.rect([x, y, width, height], 12.0, Style::fill(Colour::Panel));
     if face.busy > 0 {
-        pen.rect([x, y, width, height], 12.0, Style::fill(Colour::Wash).thin(f64::from(face.busy) * 0.002));
+        pen.rect([x, y, width, height], 12.0, Style::fill(Colour::Wash).fill_opacity(f64::from(face.busy) * 0.002));
     }
     let inner = [x + 3.0, y + 3.0, width - 6.0, height - 6.0];
     match face.health {
         Health::Crashed => {
-            pen.hatch(inner, 12.0, Style::line(Colour::Strong, 4.0).pale(0.16));
+            pen.hatch(inner, 12.0, Style::line(Colour::Strong, 4.0).opacity(0.16));
             mean(legend, lang, Sample::Down, Text::Crashed);
         }
         Health::Paused => {
             let mut left = x + 10.0;
             while left < x + width - 8.0 {
-                pen.line([left, y + 3.0, left, y + height - 3.0], Style::line(Colour::Strong, 4.0).pale(0.16));
+                pen.line([left, y + 3.0, left, y + height - 3.0], Style::line(Colour::Strong, 4.0).opacity(0.16));
                 left += 14.0;
             }
         }
@@ -44,7 +44,12 @@ pub fn card(
             let rows = ((height - 8.0) / 12.0) as u32;
             for place in 0..columns * rows {
                 let [column, row] = [place % columns, place / columns].map(f64::from);
-                pen.circle(x + 10.0 + column * 12.0, y + 10.0 + row * 12.0, 1.5, Style::fill(Colour::Strong).pale(0.3));
+                pen.circle(
+                    x + 10.0 + column * 12.0,
+                    y + 10.0 + row * 12.0,
+                    1.5,
+                    Style::fill(Colour::Strong).opacity(0.3),
+                );
             }
         }
         _ => {}
@@ -81,10 +86,10 @@ fn gauges(pen: &mut SvgBuilder, face: &WorkerModel, [x, y, width]: [f64; 3], fad
     for (place, used) in face.used.iter().flatten().enumerate() {
         let top = y + place as f64 * 8.0;
         let colour = if place == 0 { Colour::Soft } else { Colour::Strong };
-        pen.rect([x, top, width, 4.0], 2.0, Style::fill(Colour::Line).pale(faded));
+        pen.rect([x, top, width, 4.0], 2.0, Style::fill(Colour::Line).opacity(faded));
         let part = width * f64::from((*used).min(100)) / 100.0;
         if part >= 1.0 {
-            pen.rect([x, top, part, 4.0], 2.0_f64.min(part / 2.0), Style::fill(colour).pale(faded));
+            pen.rect([x, top, part, 4.0], 2.0_f64.min(part / 2.0), Style::fill(colour).opacity(faded));
         }
     }
 }
@@ -123,7 +128,7 @@ pub fn cut(pen: &mut SvgBuilder, [x, y]: [f64; 2]) {
 fn bars(pen: &mut SvgBuilder, face: &WorkerModel, worker: &WorkerView, [x, y, width, height]: [f64; 4], faded: f64) {
     let count = face.running.len();
     if count == 0 {
-        pen.rect([x, y, width, height], 4.0, Style::line(Colour::Strong, 1.0).dash("3 3").pale(0.4 * faded));
+        pen.rect([x, y, width, height], 4.0, Style::line(Colour::Strong, 1.0).dash("3 3").opacity(0.4 * faded));
         return;
     }
     let high = (height - (count - 1) as f64 * 2.0) / count as f64;
@@ -132,11 +137,11 @@ fn bars(pen: &mut SvgBuilder, face: &WorkerModel, worker: &WorkerView, [x, y, wi
         let done = task.map_or(1.0, |task| 1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64);
         let top = y + place as f64 * (high + 2.0);
         let colour = Colour::class(run.class);
-        pen.rect([x, top, width, high], high.min(8.0) / 2.0, Style::fill(colour).thin(0.18).pale(faded));
+        pen.rect([x, top, width, high], high.min(8.0) / 2.0, Style::fill(colour).fill_opacity(0.18).opacity(faded));
         let part = width * done.clamp(0.0, 1.0);
         if part >= 0.5 {
             let radius = (high.min(8.0) / 2.0).min(part / 2.0);
-            pen.rect([x, top, part, high], radius, Style::fill(colour).pale(faded));
+            pen.rect([x, top, part, high], radius, Style::fill(colour).opacity(faded));
         }
     }
 }
@@ -162,7 +167,7 @@ fn waiting(
     }
     for blocked in face.blocked.iter().take(room.saturating_sub(place)) {
         chip(pen, blocked.class, middle(place), 12.0, |colour| {
-            Style::fill(colour).thin(0.25).edge(colour, 1.0).dash("2 1.5")
+            Style::fill(colour).fill_opacity(0.25).edge(colour, 1.0).dash("2 1.5")
         });
         mean(legend, lang, Sample::Hollow(blocked.class), Text::DoingIo);
         place += 1;
@@ -170,7 +175,7 @@ fn waiting(
     let over = face.waiting_count + face.blocked.len() - place.min(face.waiting_count + face.blocked.len());
     for free in place..face.slots.min(room) {
         let [x, y] = middle(free);
-        pen.rect([x - 5.5, y - 5.5, 11.0, 11.0], 3.0, Style::line(Colour::Strong, 1.0).pale(0.35 * faded));
+        pen.rect([x - 5.5, y - 5.5, 11.0, 11.0], 3.0, Style::line(Colour::Strong, 1.0).opacity(0.35 * faded));
     }
     if over > 0 && more {
         let text = lang.fill(Text::MoreTasks, &[&over.to_string()]);

@@ -119,7 +119,7 @@ impl Picture<'_> {
         let bar = |part: f64| [left, y - self.lane * part / 2.0, (right - left).max(1.0), self.lane * part];
         match stretch.what {
             LaneState::Role(term, Role::Leader) => {
-                pen.rect(bar(0.78), 3.0, Style::fill(Colour::term(term)).thin(0.3));
+                pen.rect(bar(0.78), 3.0, Style::fill(Colour::term(term)).fill_opacity(0.3));
                 mean(legend, lang, Sample::Crown(term), Text::Leader);
             }
             LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
@@ -132,7 +132,9 @@ impl Picture<'_> {
                 pen.line([left, y, right, y], Style::line(Colour::Bad, 1.4).dash("4 3"));
                 mean(legend, lang, Sample::Stroke(Colour::Bad, "4 3"), Text::Crashed);
             }
-            LaneState::Run(class, _) => pen.rect(bar(0.46), 2.0, Style::fill(Colour::class(class.0)).thin(0.32)),
+            LaneState::Run(class, _) => {
+                pen.rect(bar(0.46), 2.0, Style::fill(Colour::class(class.0)).fill_opacity(0.32))
+            }
         }
     }
 
@@ -163,7 +165,7 @@ impl Picture<'_> {
             }
         }
         for ((colour, width, opacity, dashed), data) in &strokes {
-            let look = Style::line(*colour, f64::from(*width) / 4.0).pale(f64::from(*opacity) / 100.0);
+            let look = Style::line(*colour, f64::from(*width) / 4.0).opacity(f64::from(*opacity) / 100.0);
             pen.path(data, if *dashed { look.dash("4 3") } else { look });
         }
         for (colour, data) in &heads {
@@ -210,7 +212,7 @@ impl Picture<'_> {
         let (x, y) = (self.x(dot.at), self.y(dot.row));
         let class = dot.task.and_then(|task| self.classes.known.get(task.index()));
         match dot.weight {
-            Weight::Light => pen.circle(x, y, 1.3, Style::fill(Colour::Soft).thin(0.5)),
+            Weight::Light => pen.circle(x, y, 1.3, Style::fill(Colour::Soft).fill_opacity(0.5)),
             Weight::Plain => {
                 pen.circle(x, y, 2.5, Style::fill(class.map_or(Colour::Text, |class| Colour::class(class.0))))
             }

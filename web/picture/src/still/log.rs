@@ -62,7 +62,7 @@ fn name(pen: &mut SvgBuilder, words: Vocabulary, node: &ControlView, leader: Opt
     let colour = Colour::term(words.ordinal(node.replica.current_term));
     let middle = y + ROW / 2.0;
     let faded = node.health == Health::Crashed;
-    let look = Style::fill(colour).pale(if faded { 0.45 } else { 1.0 });
+    let look = Style::fill(colour).opacity(if faded { 0.45 } else { 1.0 });
     match leader.is_some_and(|leader| leader.id == node.id) {
         true => {
             pen.moved(MARGIN + 7.0, middle, 1.0, |pen| pen.path("M-7 5L-8 -5L-3.5 -0.5L0 -7L3.5 -0.5L8 -5L7 5Z", look))
@@ -90,23 +90,23 @@ fn cell(
         Shown::Nothing => return false,
         Shown::Snapshot { term } => {
             let colour = Colour::term(term);
-            pen.rect(at, 6.0, Style::fill(colour).thin(0.3).pale(faded));
-            pen.hatch([x + 2.0, y + 2.0, width - 4.0, height - 4.0], 6.0, Style::line(colour, 1.6).pale(faded));
+            pen.rect(at, 6.0, Style::fill(colour).fill_opacity(0.3).opacity(faded));
+            pen.hatch([x + 2.0, y + 2.0, width - 4.0, height - 4.0], 6.0, Style::line(colour, 1.6).opacity(faded));
             mean(legend, lang, Sample::Down, Text::FigureSnapshot);
         }
         Shown::Entry { term, text, open } => {
             let colour = Colour::term(term);
             let look = match open {
-                true => Style::fill(colour).thin(0.22).edge(colour, 1.2).dash("4 3"),
+                true => Style::fill(colour).fill_opacity(0.22).edge(colour, 1.2).dash("4 3"),
                 false => Style::fill(colour),
             };
-            pen.rect(at, 6.0, look.pale(faded));
+            pen.rect(at, 6.0, look.opacity(faded));
             let on = if open { Colour::Text } else { Colour::OnTerm };
             let kind = TextStyle::new(12.5, on).bold().middle();
             pen.text(x + width / 2.0, y + height / 2.0 + 4.4, kind, &text);
             if index <= replica.last_applied.0 {
                 let line = [x + 6.0, y + height - 4.0, x + width - 6.0, y + height - 4.0];
-                pen.line(line, Style::line(on, 2.0).pale(0.6));
+                pen.line(line, Style::line(on, 2.0).opacity(0.6));
                 mean(legend, lang, Sample::Applied(term), Text::FigureApplied);
             } else if open {
                 mean(legend, lang, Sample::Dashed(term), Text::FigureOpen);

@@ -138,10 +138,10 @@ fn glyph(pen: &mut SvgBuilder, frame: &Frame, node: &ControlView, seat: &Control
     }
     let (body, pale) = match (shape, seat.health) {
         (_, Health::Crashed) => (Style::fill(Colour::Line).edge(Colour::Strong, 1.2).dash("4 3"), true),
-        (_, Health::Paused) => (Style::fill(colour).thin(0.5).edge(colour, 2.0).dash("9 5"), true),
-        ("leader stale", _) => (Style::fill(colour).thin(0.45), true),
-        ("candidate asking", _) => (Style::fill(colour).thin(0.35).edge(colour, 1.2).dash("3 3"), true),
-        (_, Health::Slow) => (Style::fill(colour).thin(0.72), false),
+        (_, Health::Paused) => (Style::fill(colour).fill_opacity(0.5).edge(colour, 2.0).dash("9 5"), true),
+        ("leader stale", _) => (Style::fill(colour).fill_opacity(0.45), true),
+        ("candidate asking", _) => (Style::fill(colour).fill_opacity(0.35).edge(colour, 1.2).dash("3 3"), true),
+        (_, Health::Slow) => (Style::fill(colour).fill_opacity(0.72), false),
         _ => (Style::fill(colour), false),
     };
     match shape {

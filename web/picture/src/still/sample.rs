@@ -59,7 +59,7 @@ pub fn message(
         _ if shape.contains("small") => (3.5, Style::fill(ground).edge(colour, 2.0)),
         _ => (4.5 + large, Style::fill(ground).edge(colour, 2.0)),
     };
-    pen.circle(x, y, radius, if lost { look.pale(0.45).dash("2 2") } else { look });
+    pen.circle(x, y, radius, if lost { look.opacity(0.45).dash("2 2") } else { look });
     if let Some(granted) = granted {
         pen.moved(x, y, 1.0, |pen| pen.path(if granted { PLUS } else { MINUS }, Style::line(Colour::Text, 1.5)));
     }
@@ -126,7 +126,7 @@ fn mark(pen: &mut SvgBuilder, sample: &Sample, [x, y]: [f64; 2], ground: Colour)
     match *sample {
         Sample::Class(class) => chip(pen, class, [x, y], 10.0, Style::fill),
         Sample::Hollow(class) => {
-            chip(pen, class, [x, y], 10.0, |colour| Style::fill(colour).thin(0.25).edge(colour, 1.0))
+            chip(pen, class, [x, y], 10.0, |colour| Style::fill(colour).fill_opacity(0.25).edge(colour, 1.0))
         }
         Sample::Aged(class) => {
             chip(pen, class, [x, y], 9.0, Style::fill);
@@ -136,7 +136,7 @@ fn mark(pen: &mut SvgBuilder, sample: &Sample, [x, y]: [f64; 2], ground: Colour)
         Sample::Term(term) => pen.rect(cell, 3.0, Style::fill(Colour::term(term))),
         Sample::Dashed(term) => {
             let colour = Colour::term(term);
-            pen.rect(cell, 3.0, Style::fill(colour).thin(0.26).edge(colour, 1.0).dash("3 2"));
+            pen.rect(cell, 3.0, Style::fill(colour).fill_opacity(0.26).edge(colour, 1.0).dash("3 2"));
         }
         Sample::Applied(term) => {
             pen.rect(cell, 3.0, Style::fill(Colour::term(term)));
@@ -172,9 +172,9 @@ pub fn container(pen: &mut SvgBuilder, status: ContainerStatus, service: u16, [x
     let colour = Colour::class(service);
     let look = match crate_class(status) {
         "ready" | "completed" => Style::fill(colour),
-        "started" => Style::fill(colour).thin(0.45).edge(colour, 1.0),
-        "failing" => Style::fill(colour).thin(0.2).edge(Colour::Bad, 2.0),
-        "ending" => Style::line(colour, 1.0).pale(0.6),
+        "started" => Style::fill(colour).fill_opacity(0.45).edge(colour, 1.0),
+        "failing" => Style::fill(colour).fill_opacity(0.2).edge(Colour::Bad, 2.0),
+        "ending" => Style::line(colour, 1.0).opacity(0.6),
         _ => Style::line(colour, 1.2).dash("2.5 2"),
     };
     pen.rect([x, y, 12.0, 12.0], 2.0, look);

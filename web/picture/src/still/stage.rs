@@ -262,7 +262,7 @@ fn map(pen: &mut SvgBuilder, plan: &Plan, workers: &[&WorkerView]) {
         };
         let side = tile.side();
         let at = [grid.x + 8.0 + tile.x, grid.y + 8.0 + tile.y, side, side];
-        pen.rect(at, if side > 8.0 { 2.0 } else { 0.0 }, Style::fill(colour).thin(opacity));
+        pen.rect(at, if side > 8.0 { 2.0 } else { 0.0 }, Style::fill(colour).fill_opacity(opacity));
     }
     for (name, x, y) in &map.names {
         pen.text(grid.x + 8.0 + x, grid.y + 8.0 + y, TextStyle::new(11.0, Colour::Soft), name);

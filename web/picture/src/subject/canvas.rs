@@ -71,7 +71,7 @@ impl ClickAction {
 }
 
 /// What `draw` draws, as a button with this label.
-pub(super) fn touchable(pen: &mut SvgBuilder, touch: ClickAction, label: &str, draw: impl FnOnce(&mut SvgBuilder)) {
+pub(super) fn button(pen: &mut SvgBuilder, touch: ClickAction, label: &str, draw: impl FnOnce(&mut SvgBuilder)) {
     let word = match touch {
         ClickAction::Worker(id) => format!("worker-{}", id.0),
         ClickAction::Replica(id) => format!("replica-{}", id.0),

@@ -137,9 +137,9 @@ fn word_faults(frame: &Frame) -> Vec<String> {
     let mut faults = Vec::new();
     for lang in [Lang::En, Lang::Zh] {
         let (caption, description) = ((picture(frame).caption)(frame, lang), (picture(frame).describe)(frame, lang));
-        let has_result = caption.said.contains(|letter: char| letter.is_ascii_digit());
-        if caption.said.is_empty() || caption.said.chars().count() > 130 || frame.view.over && !has_result {
-            faults.push(format!("the caption {:?}", caption.said));
+        let has_result = caption.text.contains(|letter: char| letter.is_ascii_digit());
+        if caption.text.is_empty() || caption.text.chars().count() > 130 || frame.view.over && !has_result {
+            faults.push(format!("the caption {:?}", caption.text));
         }
         faults.extend((!(1..=40).contains(&description.len())).then(|| format!("{} sentences", description.len())));
     }

@@ -149,11 +149,11 @@ pub fn latest(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<Event> {
 /// The result of a run. Work that is stuck takes the place of `more`.
 pub fn ending(frame: &Frame, lang: Lang, said: String, more: String) -> StageCaption {
     let stuck = frame.session().world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
-    StageCaption { said, more: stuck.map_or(more, |stuck| unfinished_sentence(lang, &stuck)) }
+    StageCaption { text: said, more: stuck.map_or(more, |stuck| unfinished_sentence(lang, &stuck)) }
 }
 
 /// A name, short enough for a sentence.
-pub fn brief(name: &str) -> String {
+pub fn shortened(name: &str) -> String {
     crate::layout::layers::fitted(name, 24)
 }
 

@@ -10,7 +10,7 @@ use switchyard::trace::{Event, EventKind, Incident, Part, Trace};
 use switchyard::world::World;
 
 /// How many of the latest events are read.
-pub const REACH: u64 = 10_000;
+pub const LOOK_BACK: u64 = 10_000;
 
 /// A stretch of time in which something was wrong.
 #[derive(Clone, Copy)]
@@ -32,13 +32,13 @@ pub fn world(frame: &Frame) -> Ref<'_, World> {
 /// The events from a moment until the frame's, as far as they are within reach.
 pub fn since<'a>(frame: &Frame, trace: &'a Trace, from: Time) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
     let next = frame.view.next.0;
-    let first = trace.first_at(from).0.max(next.saturating_sub(REACH));
+    let first = trace.first_at(from).0.max(next.saturating_sub(LOOK_BACK));
     trace.since(Seq(first)).take(next.saturating_sub(first) as usize)
 }
 
 /// The moment from which all events are within reach.
 pub fn horizon(frame: &Frame, trace: &Trace) -> Time {
-    let first = frame.view.next.0.saturating_sub(REACH).max(trace.first().0);
+    let first = frame.view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0);
     if first == 0 { Time::ZERO } else { trace.get(Seq(first)).map_or(frame.view.now, |event| event.at) }
 }
 

@@ -37,10 +37,10 @@ pub fn ending(frame: &Frame, lang: Lang) -> StageCaption {
     all.extend(tasks(&frame.view, cancelled, lang));
     all.extend(under_way.map(|unfinished| unfinished_sentence(lang, &unfinished)));
     match all.split_first() {
-        Some((said, more)) => StageCaption { said: said.clone(), more: joined(lang, more) },
+        Some((said, more)) => StageCaption { text: said.clone(), more: joined(lang, more) },
         None => {
             let said = lang.fill(Text::EndEmpty, &[&length(frame.view.now.since(Time::ZERO))]);
-            StageCaption { said, more: String::new() }
+            StageCaption { text: said, more: String::new() }
         }
     }
 }

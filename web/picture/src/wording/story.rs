@@ -37,7 +37,7 @@ fn with_violation(frame: &Frame, lang: Lang, story: StageCaption) -> StageCaptio
     let violation = standing::violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
     match at.is_some_and(|at| frame.view.now.since(at) <= caption_duration(frame)) {
-        true => StageCaption { said: violation, more: excuses(frame, lang).into_iter().next().unwrap_or_default() },
+        true => StageCaption { text: violation, more: excuses(frame, lang).into_iter().next().unwrap_or_default() },
         false => StageCaption { more: violation, ..story },
     }
 }
@@ -46,9 +46,9 @@ fn of_workers(frame: &Frame, lang: Lang) -> StageCaption {
     let (news, view) = (narrate(frame, lang), &frame.view);
     let has_tasks_only = view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
     match standing::workers(view, lang) {
-        _ if news.news => StageCaption { said: news.text, more: counts(frame, lang) },
-        Some(said) if has_tasks_only && !frame.behind => StageCaption { said, more: counts(frame, lang) },
-        _ => StageCaption { said: news.text, more: String::new() },
+        _ if news.news => StageCaption { text: news.text, more: counts(frame, lang) },
+        Some(said) if has_tasks_only && !frame.behind => StageCaption { text: said, more: counts(frame, lang) },
+        _ => StageCaption { text: news.text, more: String::new() },
     }
 }
 
@@ -56,7 +56,7 @@ fn of_workers(frame: &Frame, lang: Lang) -> StageCaption {
 /// of who leads stands again.
 fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
-        return StageCaption { said: narrate(frame, lang).text, more: String::new() };
+        return StageCaption { text: narrate(frame, lang).text, more: String::new() };
     }
     let (trace, lasts) = (frame.trace(), caption_duration(frame));
     let past = trace.until(frame.view.next).rev().take(REACH);
@@ -71,7 +71,7 @@ fn of_control(frame: &Frame, lang: Lang) -> StageCaption {
                 (EventKind::NetworkCut { .. }, ways @ 2..) => lang.fill(Text::StandCut, &[&ways.to_string()]),
                 _ => headline(frame, lang, event),
             };
-            StageCaption { said, more }
+            StageCaption { text: said, more }
         }
         _ => story(frame, lang).unwrap_or_else(|| current_state_caption(frame, lang)),
     }
@@ -98,7 +98,7 @@ fn is_of_worker(event: &Event) -> bool {
 }
 
 fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
-    StageCaption { said: leadership(frame, lang), more: counts(frame, lang) }
+    StageCaption { text: leadership(frame, lang), more: counts(frame, lang) }
 }
 
 /// True while time passes and the leadership has only just changed: a caption that waits to be read would skip the result.
@@ -121,12 +121,12 @@ pub fn story(frame: &Frame, lang: Lang) -> Option<StageCaption> {
     let story = match event.kind {
         _ if !still_holds(frame, node, event) => match refusal(since(), node.id) {
             Some(refusal) if is_awake(node) && has_lost(frame, node, event) => {
-                StageCaption { said: lang.fill(Text::StoryLost, &[&node.name]), more: headline(frame, lang, refusal) }
+                StageCaption { text: lang.fill(Text::StoryLost, &[&node.name]), more: headline(frame, lang, refusal) }
             }
             _ => current_state_caption(frame, lang),
         },
         EventKind::ReplicaCrashed { .. } => {
-            StageCaption { said: lang.fill(Text::StoryCrashed, &[&node.name]), more: after_crash(frame, lang) }
+            StageCaption { text: lang.fill(Text::StoryCrashed, &[&node.name]), more: after_crash(frame, lang) }
         }
         EventKind::Consensus { ref note } => match **note {
             Why::BecameLeader { granted, voters, .. } => elected(frame, lang, event, [granted, voters]),
@@ -135,7 +135,7 @@ pub fn story(frame: &Frame, lang: Lang) -> Option<StageCaption> {
         _ => {
             let last = since().take_while(|_| frame.leader().is_none()).find(|later| later.kind.milestone().is_some());
             let more = last.map_or_else(|| counts(frame, lang), |last| headline(frame, lang, last));
-            StageCaption { said: headline(frame, lang, event), more }
+            StageCaption { text: headline(frame, lang, event), more }
         }
     };
     Some(story)
@@ -172,7 +172,7 @@ fn elected(frame: &Frame, lang: Lang, event: &Event, [granted, voters]: [u8; 2])
         false => lang.fill(Text::StoryLeads, &[&name, &voters_for]),
     };
     let majority = lang.fill(Text::StoryMajority, &[&granted.to_string(), &voters.to_string()]);
-    StageCaption { said, more: majority + &counts(frame, lang) }
+    StageCaption { text: said, more: majority + &counts(frame, lang) }
 }
 
 /// A node asks for votes: why, and how far it is.
@@ -196,7 +196,7 @@ fn stands(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> Stage
         None if yes.is_empty() => lang.fill(Text::StoryAsks, &[&needed]),
         None => lang.fill(Text::StoryYes, &[&yes, &needed]),
     };
-    StageCaption { said, more }
+    StageCaption { text: said, more }
 }
 
 /// Who voted for the node that this event made the leader, as people list them.

@@ -15,7 +15,7 @@ const TOPOLOGIES: [(Phrase, usize); 8] = [
 ];
 
 /// A sentence. The topologies of Kubernetes have Chinese names; a label of the cluster's own stands between blanks.
-pub fn said(sentence: &Sentence) -> String {
+pub fn translated(sentence: &Sentence) -> String {
     let mut values = sentence.values.clone();
     let place = TOPOLOGIES.iter().find(|(phrase, _)| *phrase == sentence.phrase).map(|(_, place)| *place);
     if let Some(topology) = place.and_then(|place| values.get_mut(place)) {

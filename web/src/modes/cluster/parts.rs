@@ -16,17 +16,17 @@ pub struct Board<'a> {
     pub choose: &'a Callback<Choice>,
 }
 
-pub fn said(lang: Lang, sentence: &Sentence) -> String {
+pub fn translated(lang: Lang, sentence: &Sentence) -> String {
     match lang {
         Lang::En => sentence.text.clone(),
-        Lang::Zh => chinese::said(sentence),
+        Lang::Zh => chinese::translated(sentence),
     }
 }
 
 pub fn refused(lang: Lang, refusal: &Refusal) -> String {
     match refusal {
         Refusal::File { name, problem } => format!("{name}: {}", lang.translate_error(problem)),
-        Refusal::Question(sentence) => said(lang, sentence),
+        Refusal::Question(sentence) => translated(lang, sentence),
     }
 }
 
@@ -59,13 +59,13 @@ impl Board<'_> {
         self.scene.translate(text)
     }
 
-    pub fn said(&self, sentence: &Sentence) -> String {
-        said(self.scene.ui.lang, sentence)
+    pub fn translated(&self, sentence: &Sentence) -> String {
+        translated(self.scene.ui.lang, sentence)
     }
 
     pub fn paragraph(&self, sentences: &[Sentence]) -> String {
         let between = if self.scene.ui.lang == Lang::Zh { "" } else { " " };
-        sentences.iter().map(|sentence| self.said(sentence)).collect::<Vec<_>>().join(between)
+        sentences.iter().map(|sentence| self.translated(sentence)).collect::<Vec<_>>().join(between)
     }
 
     pub fn count(&self, count: usize, one: Text, many: Text) -> String {
@@ -112,7 +112,7 @@ impl Board<'_> {
         let row = |it: &&Move| {
             html! {
                 <tr>
-                    <th scope="row">{ &it.pod }if let Some(note) = &it.note { <small>{ self.said(note) }</small> }</th>
+                    <th scope="row">{ &it.pod }if let Some(note) = &it.note { <small>{ self.translated(note) }</small> }</th>
                     <td title={it.from.clone()}>{ it.from.as_deref().map_or(self.translate(Text::ClusterNew), host) }</td>
                     <td title={it.to.clone()}>{ host(&it.to) }</td>
                     <td class="kube-time">

@@ -30,7 +30,7 @@ pub fn fits(board: &Board, fits: &Fits) -> Html {
     let most = fits.nodes.first().map_or(0, |node| node.count);
     let node = |node: &Group| meter(&node.name, node.count as f64, most as f64, node.count.to_string());
     let stranded =
-        fits.stranded.iter().map(|it| board.card("", board.said(&it.summary), String::new(), listed(&it.nodes)));
+        fits.stranded.iter().map(|it| board.card("", board.translated(&it.summary), String::new(), listed(&it.nodes)));
     html! {
         <div class="kube-columns">
             <div class="kube-stack">
@@ -45,7 +45,7 @@ pub fn fits(board: &Board, fits: &Fits) -> Html {
             </div>
             <div class="kube-first kube-stack">
                 if let Some(limit) = &fits.limit {
-                    <section><h3>{ board.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ board.said(limit) }</li></ul></section>
+                    <section><h3>{ board.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ board.translated(limit) }</li></ul></section>
                 }
                 if !fits.stranded.is_empty() {
                     <section><h3>{ board.translate(Text::ClusterStranded) }</h3><ul class="kube-cards">{ for stranded }</ul></section>
@@ -60,7 +60,7 @@ pub fn repack(board: &Board, repack: &Repack) -> Html {
     for it in &repack.kept {
         let name =
             it.pod.as_ref().map_or_else(|| it.node.clone(), |pod| format!("{} ({})", host(&it.node), short(pod)));
-        kept.entry(board.said(&it.cause)).or_default().push(name);
+        kept.entry(board.translated(&it.cause)).or_default().push(name);
     }
     let card = |(cause, nodes): (&String, &Vec<String>)| {
         board.card("", board.count(nodes.len(), Text::NodeCountOne, Text::NodeCount), cause.clone(), listed(nodes))

@@ -53,7 +53,7 @@ pub struct View {
     answers: VecDeque<(Question, Answer)>,
     wants_file: bool,
     /// What became of the last request on the sheet.
-    told: String,
+    status: String,
 }
 
 impl Component for View {
@@ -62,7 +62,7 @@ impl Component for View {
 
     fn create(cx: &Context<Self>) -> Self {
         let (state, answers) = (State::Reading, VecDeque::new());
-        let mut view = Self { state, worker: None, asked: None, answers, wants_file: false, told: String::new() };
+        let mut view = Self { state, worker: None, asked: None, answers, wants_file: false, status: String::new() };
         match &*cx.props().dump.0 {
             Source::Example => view.ask(cx, Question::ReadExample, &[]),
             Source::Link(link) => view.ask(cx, Question::ReadLink(link.clone()), &[]),
@@ -76,7 +76,7 @@ impl Component for View {
             *self = Self::create(cx);
         }
         if old.scene.ui.dialog != cx.props().scene.ui.dialog {
-            self.told.clear();
+            self.status.clear();
         }
         self.ask_next(cx);
         true
@@ -87,18 +87,18 @@ impl Component for View {
         match (msg, &mut self.state) {
             (Msg::Choose(choice), State::Read(read)) => {
                 read.1.change(choice);
-                self.told.clear();
+                self.status.clear();
             }
             (Msg::Choose(_), _) => return false,
             (Msg::Share(Request::Save), _) => {
-                (self.wants_file, self.told) = (true, scene.translate(Text::ClusterWorking).to_owned())
+                (self.wants_file, self.status) = (true, scene.translate(Text::ClusterWorking).to_owned())
             }
             (Msg::Share(Request::Copy(link)), _) => {
                 let is_copied = browser::copy(&link);
                 cx.link().send_future(async { Msg::Copied(is_copied.await) });
             }
             (Msg::Copied(is_copied), _) => {
-                self.told = scene.translate(if is_copied { Text::Copied } else { Text::QuoteNotCopied }).to_owned();
+                self.status = scene.translate(if is_copied { Text::Copied } else { Text::QuoteNotCopied }).to_owned();
             }
             (Msg::FromWorker(WorkerMessage::Written(text)), _) => match serde_json::from_str(&text) {
                 Ok(answer) => self.on_answer(cx, answer),
@@ -120,7 +120,7 @@ impl Component for View {
             State::Read(read) => Some(Board { scene, overview: &read.0, choices: &read.1, choose: &choose }),
             _ => None,
         };
-        let notes = board.iter().flat_map(|board| board.overview.notes.iter().map(|note| board.said(note)));
+        let notes = board.iter().flat_map(|board| board.overview.notes.iter().map(|note| board.translated(note)));
         let failed = |detail: String| {
             html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.translate(Text::ClusterUnread) }</h2><p class="bad">{ detail }</p></div> }
         };
@@ -183,7 +183,7 @@ impl View {
             }
             Answer::Refused(refusal) if matches!(self.state, State::Reading) => self.state = State::Refused(refusal),
             Answer::List(text) => {
-                self.told = match save::text(&text, SAVED) {
+                self.status = match save::text(&text, SAVED) {
                     Ok(()) => scene.fill(Text::FileSaved, &[SAVED]),
                     Err(why) => scene.fill(Text::ExportFailed, &[&why]),
                 }
@@ -208,15 +208,15 @@ impl View {
         };
         let (above, headline, body): (Html, Html, Html) = match answer {
             Some(Answer::Why(it)) => {
-                (about(&it.pod, board.paragraph(&it.about)), board.said(&it.cause).into(), why::body(board, it))
+                (about(&it.pod, board.paragraph(&it.about)), board.translated(&it.cause).into(), why::body(board, it))
             }
             Some(Answer::WhatIf(it)) => (html! {}, lines(board, &it.summary), what_if::body(board, it)),
             Some(Answer::Fits(it)) => {
-                (about(&it.pod, it.requests.join(", ")), board.said(&it.summary).into(), room::fits(board, it))
+                (about(&it.pod, it.requests.join(", ")), board.translated(&it.summary).into(), room::fits(board, it))
             }
             Some(Answer::Repack(it)) => (
                 board.translate(Text::ClusterRepackHow).into(),
-                board.said(&it.summary).into(),
+                board.translated(&it.summary).into(),
                 room::repack(board, it),
             ),
             Some(Answer::Refused(it)) => {
@@ -236,20 +236,20 @@ impl View {
                     { body }
                 </div>
                 if board.scene.ui.dialog == Dialog::Cluster {
-                    { share::dialog(board, self.answer(&Question::Link(board.choices.names)), &self.told, &cx.link().callback(Msg::Share)) }
+                    { share::dialog(board, self.answer(&Question::Link(board.choices.names)), &self.status, &cx.link().callback(Msg::Share)) }
                 }
             </>
         }
     }
 }
 
-fn about(pod: &str, told: String) -> Html {
-    html! { <><strong>{ short(pod) }</strong>if !told.is_empty() { { " · " }{ told } }</> }
+fn about(pod: &str, status: String) -> Html {
+    html! { <><strong>{ short(pod) }</strong>if !status.is_empty() { { " · " }{ status } }</> }
 }
 
 /// Sentences between which a line breaks rather than within one.
 fn lines(board: &Board, sentences: &[Sentence]) -> Html {
-    sentences.iter().map(|it| html! { <><span>{ board.said(it) }</span>{ " " }</> }).collect()
+    sentences.iter().map(|it| html! { <><span>{ board.translated(it) }</span>{ " " }</> }).collect()
 }
 
 /// True for what was read of a file without nodes, or with workloads that have no pods yet. Such a file is to be run.

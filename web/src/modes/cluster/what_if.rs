@@ -66,7 +66,7 @@ pub fn body(board: &Board, result: &WhatIf) -> Html {
     let few = board.choices.rows / 5;
     let of_kind = |kind| result.setbacks.iter().filter(move |it| it.kind == kind).take(few);
     let setbacks = [SetbackKind::Blocked, SetbackKind::Pending, SetbackKind::Lost].into_iter().flat_map(of_kind);
-    let outages = result.outages.iter().take(few).map(|it| html! { <li>{ board.said(it) }</li> });
+    let outages = result.outages.iter().take(few).map(|it| html! { <li>{ board.translated(it) }</li> });
     let cards: Vec<Html> = setbacks.map(|it| setback(board, it)).chain(outages).collect();
     let more = board.more_than(cards.len(), result.setbacks.len() + result.outages.len());
     html! {
@@ -89,7 +89,12 @@ fn setback(board: &Board, setback: &Setback) -> Html {
         SetbackKind::Pending => Text::ClusterStaysPending,
         SetbackKind::Lost => Text::ClusterLost,
     };
-    board.card("kube-setback", board.translate(title).to_owned(), board.said(&setback.cause), listed(&setback.pods))
+    board.card(
+        "kube-setback",
+        board.translate(title).to_owned(),
+        board.translated(&setback.cause),
+        listed(&setback.pods),
+    )
 }
 
 /// The ready pods as steps, between their least and their most, with a dashed line where they were.

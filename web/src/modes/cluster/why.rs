@@ -57,8 +57,8 @@ fn remedy(board: &Board, place: usize, remedy: &Remedy) -> Html {
     let node = remedy.node.as_deref().map_or(board.translate(Text::ClusterNewNode), host);
     html! {
         <li class={classes!("kube-remedy", (place == board.choices.remedy).then_some("kube-marked"))} {onpointerenter}>
-            <strong>{ board.said(&remedy.change) }</strong>
-            <span>{ board.said(&remedy.effect) }</span>
+            <strong>{ board.translated(&remedy.change) }</strong>
+            <span>{ board.translated(&remedy.effect) }</span>
             <b title={remedy.node.clone()}>{ format!("→\u{a0}{node}") }</b>
         </li>
     }
@@ -92,7 +92,7 @@ fn row(board: &Board, why: &Explanation, place: usize, row: &Row) -> Html {
     let width = |nodes: usize| format!("width:{}", percent(nodes as f64, why.nodes as f64));
     html! {
         <li>
-            <p><strong>{ board.said(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ board.said(detail) }</small> }</p>
+            <p><strong>{ board.translated(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ board.translated(detail) }</small> }</p>
             <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ board.translate(Text::ClusterLeft) }</span>{ row.left }</b>
             <span class="kube-track" aria-hidden="true"><i class="kube-waits" ~style={width(before)} /><i ~style={width(row.left)} /></span>
             if !out.is_empty() { <small class="kube-out">{ board.scene.fill(Text::ClusterRuledOut, &[&out]) }</small> }

@@ -138,7 +138,7 @@ fn bars(scene: &Scene, plan: &Plan, places: &[usize], schedule: &Schedule, axis:
             let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
             if wait.width > 0.0 {
                 let text = lang.fill(Text::JobsWaits, &[&number(start.since(idle_from).0)]);
-                pen.rect(wait, 0.0, Style::fill(colour).thin(0.28));
+                pen.rect(wait, 0.0, Style::fill(colour).fill_opacity(0.28));
                 inside(pen, Area { y: 2.0, height: 14.0, ..wait }, TextStyle::new(11.0, Colour::Text), &[&text]);
             }
             let run = bar_area(scale, area.inset(0.0, 6.0), (start, end));

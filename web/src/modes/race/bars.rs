@@ -29,8 +29,10 @@ pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
     let (spans, rows, series) = (running(lane, window), axes.rows.clone(), &lane.view.metrics.series);
     let waiting = buckets(series.waiting.iter().copied().map(f64::from), series.width);
     let waiting = waiting.into_iter().map(|(at, value)| (at.min(now), value)).collect();
-    let queue =
-        Series { fill: Some(Style::fill(Colour::Soft).thin(0.45)), ..Series::stepped("", waiting, Style::default()) };
+    let queue = Series {
+        fill: Some(Style::fill(Colour::Soft).fill_opacity(0.45)),
+        ..Series::stepped("", waiting, Style::default())
+    };
     drawing(None, Some(height + QUEUE), move |pen, area| {
         let (upper, lower) = area.split_top(height, 4.0);
         for y in [upper.bottom(), lower.bottom()] {

@@ -93,7 +93,7 @@ fn band(pen: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measu
     };
     let outline: Vec<_> =
         curves.points.iter().filter_map(edge(1)).chain(curves.points.iter().rev().filter_map(edge(0))).collect();
-    pen.polyline(&outline, Style::fill(Colour::term(lane as u64 + 1)).thin(0.1));
+    pen.polyline(&outline, Style::fill(Colour::term(lane as u64 + 1)).fill_opacity(0.1));
 }
 
 /// A round number from `most` up for the top of an axis that is cut in halves.

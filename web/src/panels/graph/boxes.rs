@@ -85,7 +85,7 @@ impl Boxes {
         );
         let look = {
             let props = props.clone();
-            move |_| props.look(place)
+            move |_| props.on_select(place)
         };
         let label = props.label(place);
         html! {
@@ -127,7 +127,7 @@ impl Boxes {
                 "ArrowUp" => near[2],
                 "ArrowDown" => near[3],
                 "Enter" | " " => {
-                    props.look(place);
+                    props.on_select(place);
                     None
                 }
                 _ => return,

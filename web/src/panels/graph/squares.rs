@@ -84,7 +84,7 @@ impl Squares {
                 if let super::Drawn::Squares(squares) = &props.plan.picture
                     && let Some(place) = squares.hit(at, &props.marks)
                 {
-                    props.look(place);
+                    props.on_select(place);
                 }
             }
         };

@@ -40,7 +40,7 @@ pub enum StorageError {
 
 impl StorageError {
     /// The same in a sentence.
-    pub fn told(&self, lang: Lang) -> String {
+    pub fn describe(&self, lang: Lang) -> String {
         match self {
             Self::Forbidden => lang.translate(Text::StoreForbidden).to_owned(),
             Self::Full => lang.translate(Text::StoreFull).to_owned(),

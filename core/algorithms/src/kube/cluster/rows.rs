@@ -97,7 +97,7 @@ impl Cluster {
         self.marks[node.index()]
     }
 
-    pub(in crate::kube) fn room(&self, node: NodeId) -> &NodeCapacity {
+    pub(in crate::kube) fn capacity_of(&self, node: NodeId) -> &NodeCapacity {
         &self.capacities[node.index()]
     }
 

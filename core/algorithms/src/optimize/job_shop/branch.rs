@@ -76,7 +76,7 @@ impl Branch {
                     if windows.is_decided(a, b) {
                         continue;
                     }
-                    let capacities = (windows.room(a, b) + 1) as f64 * (windows.room(b, a) + 1) as f64;
+                    let capacities = (windows.slack(a, b) + 1) as f64 * (windows.slack(b, a) + 1) as f64;
                     let measure = weight * (windows.shop.time[a] + windows.shop.time[b]) as f64;
                     let score = capacities / (measure * measure);
                     if chosen.is_none_or(|(least, _, _)| score < least) {
@@ -88,7 +88,7 @@ impl Branch {
         let (_, a, b) = chosen?;
         let a_first = match self.turns % 2 {
             1 => best.starts[a] < best.starts[b],
-            _ => windows.room(a, b) >= windows.room(b, a),
+            _ => windows.slack(a, b) >= windows.slack(b, a),
         };
         Some(if a_first { (a, b) } else { (b, a) })
     }

@@ -127,7 +127,7 @@ impl<'a> Windows<'a> {
 
     /// How much room the horizon leaves when one operation comes before the other; negative when it does not fit.
     #[inline]
-    pub(super) fn room(&self, first: usize, second: usize) -> i64 {
+    pub(super) fn slack(&self, first: usize, second: usize) -> i64 {
         self.horizon - self.head[first] - self.shop.time[first] - self.shop.time[second] - self.tail[second]
     }
 
@@ -238,7 +238,7 @@ impl<'a> Windows<'a> {
                 if self.is_decided(a, b) {
                     continue;
                 }
-                match (self.room(a, b) >= 0, self.room(b, a) >= 0) {
+                match (self.slack(a, b) >= 0, self.slack(b, a) >= 0) {
                     (true, true) => {}
                     (true, false) => self.put_behind(a, 1 << self.position[b]),
                     (false, true) => self.put_behind(b, 1 << self.position[a]),

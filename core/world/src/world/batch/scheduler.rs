@@ -350,7 +350,7 @@ impl World {
         self.note_starved(control);
         let last = std::mem::replace(&mut self.batch_mut().wake, TimerId::NONE);
         self.pending.cancel(last);
-        self.batch_mut().wake = self.due(wake, Timer::Reschedule);
+        self.batch_mut().wake = self.set_timer_at(wake, Timer::Reschedule);
     }
 
     /// Room that is held is lost with its node, to a task of the central queue, or with its job.

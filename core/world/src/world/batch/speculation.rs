@@ -24,7 +24,7 @@ impl World {
     pub(super) fn speculate(&mut self, sink: &mut AnySink<'_>) {
         let late = self.batch().plan.spec.late;
         if self.batch().jobs.iter().any(|job| job.ended.is_none()) {
-            self.due(self.now + late.every, Timer::Speculate);
+            self.set_timer_at(self.now + late.every, Timer::Speculate);
         }
         let Some(control) = self.serving_control() else { return };
         let progress = |worker: &Worker| worker.finished as f64 / f64::from(worker.own.capacity.cpu);

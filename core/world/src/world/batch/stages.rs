@@ -135,7 +135,7 @@ impl World {
         let (stage, inputs) = (progress.stage + 1, std::mem::take(&mut progress.outputs));
         *progress = Progress { stage, inputs, cause, started: progress.started, ..Progress::default() };
         // Not from within the record of a command.
-        self.due(self.now, Timer::Stage(job as u16));
+        self.set_timer_at(self.now, Timer::Stage(job as u16));
     }
 
     fn end_job(&mut self, site: Site, job: usize, failed: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {

@@ -34,10 +34,10 @@ pub(in crate::world) struct Disk {
 #[derive(Clone)]
 struct UnsyncedWrites {
     /// The most writes that are not durable.
-    most: usize,
+    max: usize,
     /// What really is.
     durable: Storage,
-    /// What was only said to be, oldest first. Invariant: after these, `durable` is `storage`; at most `most`.
+    /// What was only said to be, oldest first. Invariant: after these, `durable` is `storage`; at most `max`.
     claimed: VecDeque<Write>,
 }
 
@@ -80,16 +80,16 @@ impl Disk {
 
     /// From here on the last `writes` are never durable, whatever it says; with 0 it writes what it owes and is honest.
     pub fn lie(&mut self, writes: u32) {
-        let most = writes as usize;
+        let max = writes as usize;
         match &mut self.lie {
-            None if most > 0 => {
+            None if max > 0 => {
                 let durable = self.storage.clone();
-                self.lie = Some(Box::new(UnsyncedWrites { most, durable, claimed: VecDeque::new() }));
+                self.lie = Some(Box::new(UnsyncedWrites { max, durable, claimed: VecDeque::new() }));
             }
             None => {}
-            Some(_) if most == 0 => self.lie = None,
+            Some(_) if max == 0 => self.lie = None,
             Some(lie) => {
-                lie.most = most;
+                lie.max = max;
                 lie.settle();
             }
         }
@@ -102,7 +102,7 @@ impl Disk {
 
     /// How many writes it may owe; 0 while it is honest.
     pub fn lies(&self) -> u32 {
-        self.lie.as_ref().map_or(0, |lie| lie.most as u32)
+        self.lie.as_ref().map_or(0, |lie| lie.max as u32)
     }
 
     /// How many it owes now.
@@ -132,7 +132,7 @@ impl UnsyncedWrites {
 
     /// Makes the oldest durable, down to as many as it may owe.
     fn settle(&mut self) {
-        while self.claimed.len() > self.most {
+        while self.claimed.len() > self.max {
             let Some(write) = self.claimed.pop_front() else { return };
             Process::write(&mut self.durable, write);
         }

@@ -69,7 +69,7 @@ pub(in crate::world) struct Plane {
 
 impl World {
     /// Makes the control nodes of a replicated control plane. The workers are there already.
-    pub(in crate::world) fn found(&mut self, control: &ControlPolicy, scenario: &Scenario) {
+    pub(in crate::world) fn init_control_nodes(&mut self, control: &ControlPolicy, scenario: &Scenario) {
         let Plan::Replicas { nodes, sync, sessions, params } = *control.build() else { return };
         let (seed, regions) = (scenario.seed, &scenario.network.control);
         let voters = ReplicaSet::first(nodes as usize);

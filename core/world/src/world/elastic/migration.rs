@@ -217,8 +217,8 @@ impl World {
         };
         let Some(from) = (0..store.held.len() as u16).map(NodeId).find(is_source) else { return false };
         let takes = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
-        let cause = self.happened(sink, to, store.plan, Adjustment::ShardCopying { shard, from, to });
-        let timer = self.due(self.now + takes, Timer::Copied(to));
+        let cause = self.emit_adjustment(sink, to, store.plan, Adjustment::ShardCopying { shard, from, to });
+        let timer = self.set_timer_at(self.now + takes, Timer::Copied(to));
         let transfers = &mut store!(self).transfers;
         transfers[to.index()].receives = Some(Transfer { shard, from, timer, cause });
         transfers[from.index()].sends = true;
@@ -255,7 +255,7 @@ impl World {
             (store.transfers[to.index()].receives, store.transfers[from.index()].sends) = (None, false);
             store.transfers[to.index()].todo.push_back(shard);
             store.figures.aborted += 1;
-            self.happened(sink, to, cause.or(begun), Adjustment::ShardCopyAborted { shard, from, to });
+            self.emit_adjustment(sink, to, cause.or(begun), Adjustment::ShardCopyAborted { shard, from, to });
         }
     }
 

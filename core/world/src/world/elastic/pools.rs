@@ -187,7 +187,7 @@ impl World {
         let state = state!(self);
         let due = self.now + state.spec.pools[pool].startup;
         state.pools.orders.push(Order { pool, due, replaces, cause });
-        self.due(due, Timer::Provisioned);
+        self.set_timer_at(due, Timer::Provisioned);
     }
 
     pub(super) fn on_provisioned(&mut self, sink: &mut AnySink<'_>) {

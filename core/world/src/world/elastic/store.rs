@@ -149,7 +149,7 @@ impl World {
             }
         }
         self.controls[0].ledger.init_shards(store.spec.replicas.into(), slots);
-        self.due(Time::ZERO, Timer::Rebalance);
+        self.set_timer_at(Time::ZERO, Timer::Rebalance);
         store
     }
 
@@ -197,7 +197,7 @@ impl World {
         }
         store.figures.misdirected += 1;
         store.missed.push((shard, node));
-        Read::Misdirected(self.happened(sink, node, None, Adjustment::ReadMisdirected { task, shard }))
+        Read::Misdirected(self.emit_adjustment(sink, node, None, Adjustment::ReadMisdirected { task, shard }))
     }
 
     /// A worker crashed, froze, left or came back.
@@ -217,7 +217,7 @@ impl World {
         }
         self.abort_transfers(cause, sink);
         if shards > 0 {
-            self.happened(sink, node, cause, Adjustment::ShardsLost { node, shards });
+            self.emit_adjustment(sink, node, cause, Adjustment::ShardsLost { node, shards });
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Alerts: each rule is evaluated [`LOOKS`] times per window, fires when it has held for long enough, and then runs its steps.
+//! Alerts: each rule is evaluated [`EVALUATIONS`] times per window, fires when it has held for long enough, and then runs its steps.
 
 use super::inputs::Action;
 use super::tally::Counters;
@@ -12,7 +12,7 @@ use switchyard_base::ids::NodeId;
 use switchyard_scenario::{AlarmMetric, AlarmRule};
 use switchyard_trace::trace::{AnySink, Incident, Site};
 
-const LOOKS: usize = 60;
+const EVALUATIONS: usize = 60;
 
 #[derive(Clone)]
 pub(super) struct Alarm {
@@ -25,24 +25,26 @@ pub(super) struct Alarm {
 
 impl Alarm {
     /// A quotient of two increases over so many looks.
-    fn quotient(&self, looks: usize, read: fn(&Counters) -> [u64; 2]) -> Option<f64> {
-        let [new, old] = [0, looks.min(self.past.len() - 1)].map(|age| read(&self.past[age]));
+    fn quotient(&self, evaluations: usize, read: fn(&Counters) -> [u64; 2]) -> Option<f64> {
+        let [new, old] = [0, evaluations.min(self.past.len() - 1)].map(|age| read(&self.past[age]));
         (new[1] > old[1]).then(|| (new[0] - old[0]) as f64 / (new[1] - old[1]) as f64)
     }
 
     fn value(&self, waiting: u64, down: usize) -> Option<f64> {
-        let errors = |looks| self.quotient(looks, |it| [it.failed, it.failed + it.answered]);
+        let errors = |evaluations| self.quotient(evaluations, |it| [it.failed, it.failed + it.answered]);
         match self.rule.metric {
             AlarmMetric::Waiting => Some(waiting as f64),
             AlarmMetric::WorkersDown => Some(down as f64),
             // A window that reaches back before the start would read too low.
-            AlarmMetric::Goodput => {
-                Some((self.past[0].answered - self.past.get(LOOKS)?.answered) as f64 / self.rule.over.as_secs_f64())
+            AlarmMetric::Goodput => Some(
+                (self.past[0].answered - self.past.get(EVALUATIONS)?.answered) as f64 / self.rule.over.as_secs_f64(),
+            ),
+            AlarmMetric::ErrorRatio => errors(EVALUATIONS),
+            AlarmMetric::Amplification => self.quotient(EVALUATIONS, |it| [it.attempts, it.requests]),
+            AlarmMetric::Latency => Some(self.quotient(EVALUATIONS, |it| [it.latency.0, it.answered])? / 1e6),
+            AlarmMetric::BurnRate => {
+                Some(errors(EVALUATIONS)?.min(errors(EVALUATIONS / 12)?) / (1.0 - self.rule.objective?))
             }
-            AlarmMetric::ErrorRatio => errors(LOOKS),
-            AlarmMetric::Amplification => self.quotient(LOOKS, |it| [it.attempts, it.requests]),
-            AlarmMetric::Latency => Some(self.quotient(LOOKS, |it| [it.latency.0, it.answered])? / 1e6),
-            AlarmMetric::BurnRate => Some(errors(LOOKS)?.min(errors(LOOKS / 12)?) / (1.0 - self.rule.objective?)),
         }
     }
 }
@@ -57,7 +59,7 @@ impl World {
                 holds_since: None,
                 view,
             });
-            self.due(self.now, Timer::Alarm(place));
+            self.set_timer_at(self.now, Timer::Alarm(place));
         }
     }
 
@@ -67,7 +69,7 @@ impl World {
             (records.filter(|node| node.down && !node.removed).count(), self.tally().waiting, self.now);
         let state = state!(self);
         let alarm = &mut state.alarms[usize::from(place)];
-        alarm.past.truncate(LOOKS);
+        alarm.past.truncate(EVALUATIONS);
         alarm.past.push_front(state.tally.counters);
         let (rule, value) = (Arc::clone(&alarm.rule), alarm.value(waiting, down));
         let holds = value.is_some_and(|value| {
@@ -87,6 +89,6 @@ impl World {
         } else if fired && !firing {
             self.incident(sink, Site::Gateway, None, Incident::AlarmResolved { alarm: place });
         }
-        self.due(now + Duration(rule.over.0 / LOOKS as u64), Timer::Alarm(place));
+        self.set_timer_at(now + Duration(rule.over.0 / EVALUATIONS as u64), Timer::Alarm(place));
     }
 }

@@ -266,7 +266,7 @@ impl World {
         let spec = &state.group(who).spec;
         let at = spec.think.as_ref().map(|think| from + think.sample(&mut Draw::Think.of(key, 0)).max(least));
         if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
-            self.due(at, Timer::Think(who.source, who.number));
+            self.set_timer_at(at, Timer::Think(who.source, who.number));
         }
     }
 

@@ -75,7 +75,7 @@ impl World {
         };
         let period = detector.period;
         self.active_policies.heartbeat = matches!(detector.method, Method::Heartbeats(_)).then_some(period);
-        let timer = self.due(self.now + Duration(period.0 / 2), Timer::Detect);
+        let timer = self.set_timer_at(self.now + Duration(period.0 / 2), Timer::Detect);
         let detection = state!(self).detection.get_or_insert_with(|| Detection {
             detector: detector.clone(),
             datagrams: Datagrams::new(Rng::stream(self.setup.seed, "detect")),
@@ -201,7 +201,7 @@ impl World {
         let nodes =
             self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64 + u64::from(self.has_peers());
         let Some(half) = state!(self).detection.as_ref().map(|it| Duration(it.detector.period.0 / 2)) else { return };
-        let timer = self.due(self.now + half, Timer::Detect);
+        let timer = self.set_timer_at(self.now + half, Timer::Detect);
         let Some(detection) = &mut state!(self).detection else { return };
         (detection.timer, detection.halves) = (timer, detection.halves + 1);
         detection.exposure += Duration(half.0.saturating_mul(nodes));

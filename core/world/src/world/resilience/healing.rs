@@ -72,7 +72,7 @@ impl World {
         let next = healing.rules.iter().filter_map(|rule| rule.1.next()).min();
         if healing.timer.map(|timer| timer.0) != next {
             self.pending.cancel(healing.timer.map_or(TimerId::NONE, |timer| timer.1));
-            state!(self).healing.timer = next.map(|at| (at, self.due(at, Timer::Heal)));
+            state!(self).healing.timer = next.map(|at| (at, self.set_timer_at(at, Timer::Heal)));
         }
     }
 

@@ -21,7 +21,7 @@ impl World {
         let actions = &mut state!(self).actions;
         let number = actions.last_key_value().map_or(0, |(last, _)| last + 1);
         actions.insert(number, (action, cause));
-        self.due(self.now + after, Timer::Action(number));
+        self.set_timer_at(self.now + after, Timer::Action(number));
     }
 
     pub(super) fn on_action(&mut self, number: u32, sink: &mut AnySink<'_>) {

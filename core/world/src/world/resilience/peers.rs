@@ -128,7 +128,7 @@ impl World {
         }
         let number = std::mem::replace(next, next.wrapping_add(1));
         let sent = self.emit(sink, from, cause, EventKind::MessageSent { to, due, what: kind(&message), task: None });
-        self.due(due, Timer::Datagram(number));
+        self.set_timer_at(due, Timer::Datagram(number));
         if let Some(detection) = &mut state!(self).detection {
             detection.datagrams.in_flight.insert(number, Datagram { members, sites, message, lost, sent });
         }

@@ -125,10 +125,13 @@ impl World {
         let domain = |(place, (mttf, units))| Domain { units, mttf, down: false, rng: stream("domain", place) };
         let mut domains: Vec<_> = self.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
         for (place, unit) in (0..).zip(&mut all) {
-            self.due(self.now + exponential(&mut unit.rng, spec.mttf.0 as f64), Timer::UnitFailure(NodeId(place)));
+            self.set_timer_at(
+                self.now + exponential(&mut unit.rng, spec.mttf.0 as f64),
+                Timer::UnitFailure(NodeId(place)),
+            );
         }
         for (place, domain) in (0..).zip(&mut domains) {
-            self.due(self.now + exponential(&mut domain.rng, domain.mttf), Timer::Domain(place));
+            self.set_timer_at(self.now + exponential(&mut domain.rng, domain.mttf), Timer::Domain(place));
         }
         state!(self).units = Some(Units {
             spec,
@@ -179,7 +182,7 @@ impl World {
             self.send_crew();
             self.switch_unit(node, None, sink);
         }
-        self.due(self.now + next, Timer::UnitFailure(node));
+        self.set_timer_at(self.now + next, Timer::UnitFailure(node));
     }
 
     fn send_crew(&mut self) {
@@ -189,7 +192,7 @@ impl World {
         {
             units.busy_crews += 1;
             let repair = units.all[node.index()].broken.unwrap_or_default();
-            self.due(self.now + repair, Timer::Repaired(node));
+            self.set_timer_at(self.now + repair, Timer::Repaired(node));
         }
     }
 
@@ -210,7 +213,7 @@ impl World {
         let incident = Incident::CommonFailure { units: nodes.len() as u32 };
         let cause = if down { self.incident(sink, Site::Gateway, None, incident) } else { None };
         nodes.into_iter().for_each(|node| self.switch_unit(node, cause, sink));
-        self.due(self.now + next, Timer::Domain(place));
+        self.set_timer_at(self.now + next, Timer::Domain(place));
     }
 
     /// Crashes or restarts a worker, as its own state and that of its domains have it.
@@ -243,7 +246,7 @@ impl World {
                 self.promote(node, lacks, cause, sink);
             } else {
                 self.units().all[node.index()].role =
-                    Role::TakingOver(self.due(now + spare.takeover, Timer::Takeover(node)), lacks);
+                    Role::TakingOver(self.set_timer_at(now + spare.takeover, Timer::Takeover(node)), lacks);
             }
         }
         self.note_outage(cause, sink);

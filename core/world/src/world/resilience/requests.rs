@@ -120,7 +120,7 @@ impl World {
             retrying: false,
             last_delay: None,
             timer: TimerId::NONE,
-            deadline_timer: self.due(deadline, Timer::GiveUp(id, Failure::Deadline)),
+            deadline_timer: self.set_timer_at(deadline, Timer::GiveUp(id, Failure::Deadline)),
             cause: self.incident(
                 sink,
                 Site::Client(order.class),
@@ -134,7 +134,7 @@ impl World {
 
     /// Replaces the timer of a request.
     pub(super) fn set_request_timer(&mut self, id: RequestId, at: Time, due: Timer) {
-        let timer = self.due(at, due);
+        let timer = self.set_timer_at(at, due);
         if let Some(request) = state!(self).requests.get_mut(&id) {
             self.pending.cancel(std::mem::replace(&mut request.timer, timer));
         }
@@ -215,7 +215,7 @@ impl World {
             number,
             sent: self.now,
             deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
-            timeout: self.due(timeout, Timer::Timeout(task)),
+            timeout: self.set_timer_at(timeout, Timer::Timeout(task)),
             expiry: TimerId::NONE,
             awaited: true,
             stage: Stage::Open,
@@ -276,7 +276,7 @@ impl World {
             && let Some(attempt) = state!(self).attempts.get_mut(&task)
         {
             attempt.cause = cause;
-            self.due(self.now, Timer::Answer(task));
+            self.set_timer_at(self.now, Timer::Answer(task));
         }
     }
 

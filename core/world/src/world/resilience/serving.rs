@@ -142,7 +142,7 @@ impl World {
         match *body {
             Body::Submit { task } => match self.admission(task, cause) {
                 Ok(0.0) => self.on_submit(ReplicaId(0), task, cause, sink),
-                Ok(delay) => drop(self.due(self.now + Duration(delay.ceil() as u64), Timer::Release(task))),
+                Ok(delay) => drop(self.set_timer_at(self.now + Duration(delay.ceil() as u64), Timer::Release(task))),
                 Err(refusal) => {
                     let cause = self.drop_task(Site::Gateway, task, refusal, cause, sink);
                     self.on_submit(ReplicaId(0), task, cause, sink);
@@ -150,7 +150,7 @@ impl World {
             },
             Body::Cancel { task } => {
                 if let Some(child) = state!(self).attempts.get(&task).and_then(|attempt| attempt.child) {
-                    self.due(self.now, Timer::GiveUp(child, Failure::Cancelled));
+                    self.set_timer_at(self.now, Timer::GiveUp(child, Failure::Cancelled));
                 }
                 let cause = self.drop_task(Site::Gateway, task, (Failure::Cancelled, None), cause, sink);
                 self.fetch_back(task, cause, sink);
@@ -315,7 +315,7 @@ impl World {
             self.defer(after, self.about(node, Input::Crash), attempt.cause);
         }
         self.pending.cancel(attempt.expiry);
-        let expiry = self.due(attempt.deadline, Timer::Expire(node, item.task));
+        let expiry = self.set_timer_at(attempt.deadline, Timer::Expire(node, item.task));
         state!(self).attempts.entry(item.task).and_modify(|it| (it.failure, it.expiry) = (failure, expiry));
         Ok(())
     }
@@ -382,7 +382,7 @@ impl World {
             (attempt.stage, attempt.cause) = (Stage::Replied, cause);
             let client = Site::Client(attempt.class);
             match state.groups[usize::from(attempt.who.source)].spec.calls.filter(|_| attempt.failure.is_none()) {
-                Some(_) => drop(self.due(self.now, Timer::Call(task))),
+                Some(_) => drop(self.set_timer_at(self.now, Timer::Call(task))),
                 None => self.send(Site::Gateway, client, Body::Reply { task }, cause, sink),
             }
         }

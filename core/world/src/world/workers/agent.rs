@@ -42,7 +42,7 @@ pub(in crate::world) struct Hosted {
     pub due: Time,
     timer: TimerId,
     /// What was told of it last.
-    told: ContainerReport,
+    reported: ContainerReport,
     pub restarts: u32,
     /// Failures in a row.
     failures: u32,
@@ -101,7 +101,7 @@ impl Hosted {
             phase: Phase::Waiting,
             due: Time::NEVER,
             timer: TimerId::NONE,
-            told: ContainerReport { status: ContainerStatus::Placed, restarts: 0, serial: 0 },
+            reported: ContainerReport { status: ContainerStatus::Placed, restarts: 0, serial: 0 },
             restarts: 0,
             failures: 0,
             failed: 0,
@@ -143,7 +143,7 @@ impl World {
         let image = self.services.get(service, 0).image;
         let mut hosted = Hosted::new((id, 1), (service, replica, 0));
         hosted.phase = Phase::Running;
-        hosted.told.status = ContainerStatus::Ready;
+        hosted.reported.status = ContainerStatus::Ready;
         hosted.run = self.new_run(&hosted);
         hosted.run.serves = now;
         hosted.run.pass_checks();
@@ -290,9 +290,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(hosted) = self.hosted(node, container) else { return };
-        let serial = hosted.told.serial + 1;
-        hosted.told = ContainerReport { status, restarts: hosted.restarts, serial };
-        let (attempt, state, over) = (hosted.attempt, hosted.told, hosted.phase == Phase::Over);
+        let serial = hosted.reported.serial + 1;
+        hosted.reported = ContainerReport { status, restarts: hosted.restarts, serial };
+        let (attempt, state, over) = (hosted.attempt, hosted.reported, hosted.phase == Phase::Over);
         if over && self.plane.is_none() {
             self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);
         }
@@ -302,7 +302,7 @@ impl World {
     /// Tells again how far a container is.
     fn repeat_state(&mut self, node: NodeId, container: ContainerId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(hosted) = self.hosted(node, container) else { return };
-        let body = Body::State { container, attempt: hosted.attempt, state: hosted.told };
+        let body = Body::State { container, attempt: hosted.attempt, state: hosted.reported };
         self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
     }
 
@@ -317,7 +317,7 @@ impl World {
     /// The control plane has recorded what was told of a container.
     pub(in crate::world) fn on_noted(&mut self, node: NodeId, container: ContainerId, serial: u32) {
         let done =
-            |hosted: &Hosted| hosted.id == container && hosted.phase == Phase::Over && hosted.told.serial <= serial;
+            |hosted: &Hosted| hosted.id == container && hosted.phase == Phase::Over && hosted.reported.serial <= serial;
         self.workers[node.index()].agent.hosted.retain(|hosted| !done(hosted));
     }
 

@@ -38,7 +38,7 @@ const REMEMBERED: usize = 64;
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct UnackedReport {
     body: Body,
-    told: ReplicaSet,
+    notified: ReplicaSet,
     at: Time,
 }
 
@@ -125,7 +125,13 @@ fn about(body: &Body) -> Option<(TaskId, u32)> {
 impl World {
     /// A worker has something to say that must not be lost.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn tell(&mut self, node: NodeId, body: Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn send_report(
+        &mut self,
+        node: NodeId,
+        body: Body,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         match self.plane.is_some() {
             true => self.report_replicated(node, body, cause, sink),
             false => self.send(Site::Worker(node), Site::Control(ReplicaId(0)), body, cause, sink),
@@ -141,7 +147,7 @@ impl World {
                 let earlier = |said: &Body| matches!(said, Body::State { container: other, .. } if *other == container);
                 post.settle(earlier);
             }
-            post.unacked.push(UnackedReport { body, told: ReplicaSet::EMPTY.with(post.leader), at: self.now });
+            post.unacked.push(UnackedReport { body, notified: ReplicaSet::EMPTY.with(post.leader), at: self.now });
             if let Body::Report { task, attempt, corrupted } = body
                 && plane.disks.is_some_and(|disks| disks.results)
             {
@@ -177,12 +183,12 @@ impl World {
         if post.unacked.is_empty() || !self.workers[node.index()].is_reachable() {
             return;
         }
-        let told = if well { post.turn(self.now, nodes) } else { None };
+        let notified = if well { post.turn(self.now, nodes) } else { None };
         // The next look is due with the oldest report that can still be answered.
-        let since = post.unacked.iter().map(|said| said.at).min().filter(|_| well && told.is_none());
+        let since = post.unacked.iter().map(|said| said.at).min().filter(|_| well && notified.is_none());
         let next = since.unwrap_or(self.now) + TIMEOUT;
         post.timer = Some(self.pending.set(next, Rank::Timer, Timer::ResendReports(node)));
-        if let Some(leader) = told {
+        if let Some(leader) = notified {
             post.hops = 0;
             post.leader = leader;
             self.repeat_reports(node, None, sink);
@@ -201,7 +207,7 @@ impl World {
         if let Some(plane) = &mut self.plane {
             plane.posts[node.index()].leader = leader;
         }
-        self.resend_reports(node, |said, leader| !said.told.contains(leader), cause, sink);
+        self.resend_reports(node, |said, leader| !said.notified.contains(leader), cause, sink);
     }
 
     fn resend_reports(
@@ -215,7 +221,7 @@ impl World {
         let post = &mut plane.posts[node.index()];
         let (leader, mut bodies) = (post.leader, Vec::new());
         for said in post.unacked.iter_mut().filter(|said| which(said, leader)) {
-            (said.told, said.at) = (said.told.with(leader), self.now);
+            (said.notified, said.at) = (said.notified.with(leader), self.now);
             bodies.push(said.body);
         }
         for body in bodies {

@@ -33,7 +33,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Ar
     let max = named.iter().flat_map(|(_, points, _)| points).map(|(_, value)| *value).fold(1.0, f64::max);
     let line = |(name, points, style)| Series {
         is_stepped: name != Text::AutoscaleLoadLine,
-        fill: (name == Text::ChartReady).then(|| Style::fill(Colour::Class0).thin(0.1)),
+        fill: (name == Text::ChartReady).then(|| Style::fill(Colour::Class0).fill_opacity(0.1)),
         ..Series::new(lang.translate(name), points, style)
     };
     let lines: Vec<_> = named.into_iter().map(line).collect();

@@ -11,7 +11,7 @@ use switchyard::view::ContainerStatus;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The most events that are looked at, and the most lanes and stretches that are drawn.
-const REACH: u64 = 50_000;
+const LOOK_BACK: u64 = 50_000;
 const LANES: usize = 32;
 const INTERVALS_MAX: usize = 300;
 
@@ -50,7 +50,7 @@ pub struct Lives {
 impl Lives {
     pub fn of(model: &Model) -> Self {
         let (view, trace, mut lives) = (&model.frame.view, model.frame.trace(), Self::default());
-        let first = Seq(view.next.0.saturating_sub(REACH).max(trace.first().0));
+        let first = Seq(view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0));
         lives.from = trace.get(first).filter(|_| first.0 > 0).map_or(Time::ZERO, |event| event.at.min(view.now));
         trace.since(first).take_while(|event| event.seq < view.next).for_each(|event| lives.take(model, event));
         // Those that were there before the first event have not changed since.
@@ -153,10 +153,10 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
 
 fn draw_interval(pen: &mut SvgBuilder, stretch: &Interval, bar: Area) {
     match stretch.phase {
-        Phase::Starting => pen.rect(bar, 0.0, Style::fill(stretch.colour).thin(0.3)),
+        Phase::Starting => pen.rect(bar, 0.0, Style::fill(stretch.colour).fill_opacity(0.3)),
         Phase::Running => pen.rect(bar, 0.0, Style::fill(stretch.colour)),
         Phase::BackingOff(delay) => {
-            pen.hatch(bar, 7.0, Style::line(Colour::Bad, 1.0).pale(0.45));
+            pen.hatch(bar, 7.0, Style::line(Colour::Bad, 1.0).opacity(0.45));
             let (kind, text) = (TextStyle::new(12.0, Colour::Text).bold(), seconds_of(delay));
             if width(kind, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
                 pen.rect(Area::around(bar.middle(), width(kind, &text) + 4.0, 14.0), 3.0, Style::fill(Colour::Panel));

@@ -4,7 +4,7 @@
 
 use super::model::{Model, colour};
 use crate::parts::{inside, label, not_yet, small, width};
-use crate::subject::canvas::{ClickAction, item, touchable};
+use crate::subject::canvas::{ClickAction, button, item};
 use crate::text::Text;
 use crate::wording::container::status_text;
 use switchyard::ids::NodeId;
@@ -40,7 +40,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
         item(pen, &group.key, (cell.x, cell.y), |pen| {
             let draw = |pen: &mut SvgBuilder| draw_group(pen, group, Area { x: 0.0, y: 0.0, ..*cell });
             match group.node.filter(|_| place < TOUCHED) {
-                Some(node) => touchable(pen, ClickAction::Worker(node), &group.name, draw),
+                Some(node) => button(pen, ClickAction::Worker(node), &group.name, draw),
                 None => draw(pen),
             }
         });
@@ -50,7 +50,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
         for place in 0..group.slots {
             match group.containers.get(place) {
                 Some(container) => draw_tile(pen, model, container, tile(place)),
-                None if group.node.is_some() => pen.rect(tile(place), 5.0, Style::fill(Colour::Line).thin(0.4)),
+                None if group.node.is_some() => pen.rect(tile(place), 5.0, Style::fill(Colour::Line).fill_opacity(0.4)),
                 None => {}
             }
         }
@@ -194,7 +194,8 @@ fn draw_all(pen: &mut SvgBuilder, model: &Model, area: Area) {
 /// The word for a container's state, a sign for where the word has no room, its look, and the colour of its text.
 fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, Style, Colour) {
     let own = colour(container.service, container.version);
-    let (pale, bad) = (Style::fill(own).thin(0.15).edge(own, 1.5), Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5));
+    let (pale, bad) =
+        (Style::fill(own).fill_opacity(0.15).edge(own, 1.5), Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5));
     match container.status {
         ContainerStatus::Pending => (Text::AutoscalePending, "?", bad.dash("4 3"), Colour::Bad),
         ContainerStatus::Placed | ContainerStatus::Pulling | ContainerStatus::Started => {
@@ -240,13 +241,13 @@ fn draw_tile(pen: &mut SvgBuilder, model: &Model, container: &ContainerView, are
         }
         if let Some(busy) = busy {
             let bar = Area::new(0.15 * tile.width, tile.height - 11.0, 0.7 * tile.width, 5.0);
-            pen.rect(bar, 2.0, Style::fill(colour).thin(0.3));
+            pen.rect(bar, 2.0, Style::fill(colour).fill_opacity(0.3));
             pen.rect(Area { width: bar.width * busy.min(1.0), ..bar }, 2.0, Style::fill(colour));
         }
     };
     let is_touched = model.frame.view.containers.iter().take(TOUCHED).any(|other| other.id == container.id);
     item(pen, &format!("container-{}", container.id.0), (area.x, area.y), |pen| match is_touched {
-        true => touchable(pen, ClickAction::Container(container.id), &format!("{}: {word}", container.name), draw),
+        true => button(pen, ClickAction::Container(container.id), &format!("{}: {word}", container.name), draw),
         false => draw(pen),
     });
 }

@@ -113,7 +113,7 @@ fn captions_agree_with_the_state() {
         ("autoscaler-settles", 600, "web peaked at 7 replicas; scaling reversals: 0. The bill is $0.20."),
         ("spot-and-consolidation", 5, "2 of 10 containers are ready: web-3 fits on no node."),
     ] {
-        assert_eq!((PICTURE.caption)(&at(key, seconds), Lang::En).said, caption);
+        assert_eq!((PICTURE.caption)(&at(key, seconds), Lang::En).text, caption);
     }
 }
 

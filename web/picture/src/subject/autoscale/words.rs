@@ -12,8 +12,8 @@ use switchyard::view::{ContainerStatus, ContainerView, ServiceView};
 use switchyard_diagram::svg::Font;
 
 /// What happens to a node is news for so many microseconds, within so many events.
-const NEWS: u64 = 20_000_000;
-const REACH: usize = 2_000;
+const CAPTION_MICROS: u64 = 20_000_000;
+const LOOK_BACK: usize = 2_000;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
@@ -23,7 +23,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     }
     let tellers = [no_leader, no_capacity_caption, node_event_caption, rolling, failing, scaling];
     let told = tellers.into_iter().find_map(|tell: fn(&Model) -> Option<StageCaption>| tell(&model));
-    told.unwrap_or_else(|| StageCaption { said: steady(&model), more: costs(&model) })
+    told.unwrap_or_else(|| StageCaption { text: steady(&model), more: costs(&model) })
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -35,12 +35,12 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         lang.fill(Text::AutoscaleNode, &[&node.name, &here().count().to_string(), &ready.to_string()])
     });
     let stories = [scaling(&model), rolling(&model), failing(&model)].into_iter().flatten();
-    let all = [steady(&model)].into_iter().chain(stories.flat_map(|story| [story.said, story.more])).chain(nodes);
+    let all = [steady(&model)].into_iter().chain(stories.flat_map(|story| [story.text, story.more])).chain(nodes);
     all.chain([ordered(&model), costs(&model)]).filter(|sentence| !sentence.is_empty()).collect()
 }
 
 /// A name that leaves room for its sentence.
-fn brief(name: &str) -> String {
+fn shortened(name: &str) -> String {
     Font::plain(10.0).cut(name, 110.0)
 }
 
@@ -65,7 +65,7 @@ fn ordered(model: &Model) -> String {
     filled(
         model,
         Text::AutoscaleOrdered,
-        &[&orders.len(), &brief(&model.scenario.pools()[*pool].name), &model.until(*due)],
+        &[&orders.len(), &shortened(&model.scenario.pools()[*pool].name), &model.until(*due)],
     )
 }
 
@@ -78,41 +78,46 @@ fn result(model: &Model) -> StageCaption {
         let updated: usize = view.services.iter().map(|service| new_and_ready(model, service)).sum();
         let said =
             filled(model, Text::AutoscaleResultServices, &[&tally.ready, &tally.desired, &updated, &tally.restarts]);
-        return StageCaption { said, more: more.unwrap_or_default() };
+        return StageCaption { text: said, more: more.unwrap_or_default() };
     };
     let (bill, pools) = (model.money(elastic.bill.total), elastic.pools.unwrap_or_default());
     let said = match elastic.autoscalers.first() {
         Some(it) => {
             let peak = format_replicas(model.lang, it.peak.into());
-            filled(model, Text::AutoscaleResult, &[&brief(&it.name), &peak, &it.reversals, &bill])
+            filled(model, Text::AutoscaleResult, &[&shortened(&it.name), &peak, &it.reversals, &bill])
         }
         None => {
             let hours = short(elastic.bill.node_hours, 2);
             filled(model, Text::AutoscaleResultPools, &[&bill, &hours, &pools.replaced, &pools.reclaimed])
         }
     };
-    StageCaption { said, more: more.unwrap_or_else(|| steady(model)) }
+    StageCaption { text: said, more: more.unwrap_or_else(|| steady(model)) }
 }
 
 fn no_leader(model: &Model) -> Option<StageCaption> {
     let is_leaderless = !model.frame.view.control.is_empty() && model.frame.leader().is_none();
     is_leaderless
-        .then(|| StageCaption { said: model.lang.translate(Text::AutoscaleNoLeader).to_owned(), more: steady(model) })
+        .then(|| StageCaption { text: model.lang.translate(Text::AutoscaleNoLeader).to_owned(), more: steady(model) })
 }
 
 fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
     let (view, tally) = (&model.frame.view, model.frame.view.container_tally);
     let unplaced_services = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
     let said =
-        filled(model, Text::AutoscaleFitsNowhere, &[&tally.ready, &tally.desired, &brief(&unplaced_services.name)]);
-    Some(StageCaption { said, more: ordered(model) })
+        filled(model, Text::AutoscaleFitsNowhere, &[&tally.ready, &tally.desired, &shortened(&unplaced_services.name)]);
+    Some(StageCaption { text: said, more: ordered(model) })
 }
 
 /// A spot node that has its notice; else the last node that was ordered, came or went.
 fn node_event_caption(model: &Model) -> Option<StageCaption> {
     let (frame, trace) = (model.frame, model.frame.trace());
-    let recent =
-        || trace.until(frame.view.next).rev().take(REACH).take_while(|it| frame.view.now.since(it.at).0 <= NEWS);
+    let recent = || {
+        trace
+            .until(frame.view.next)
+            .rev()
+            .take(LOOK_BACK)
+            .take_while(|it| frame.view.now.since(it.at).0 <= CAPTION_MICROS)
+    };
     let told = |event: &Event| {
         let (text, node) = match &event.kind {
             EventKind::NodeAdded { node } => (Text::AutoscaleJoined, node),
@@ -131,13 +136,13 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
             }
             _ => return None,
         };
-        Some(filled(model, text, &[&brief(&frame.node_name(*node)), &model.price()]))
+        Some(filled(model, text, &[&shortened(&frame.node_name(*node)), &model.price()]))
     };
     let noticed = model.world.retiring_nodes().into_iter().find(|(_, why)| *why == Retirement::SpotNotice);
-    let notice = noticed.map(|(node, _)| filled(model, Text::AutoscaleNoticed, &[&brief(&frame.node_name(node))]));
+    let notice = noticed.map(|(node, _)| filled(model, Text::AutoscaleNoticed, &[&shortened(&frame.node_name(node))]));
     let said = notice.or_else(|| model.elastic.and_then(|_| recent().find_map(told)))?;
     Some(StageCaption {
-        said,
+        text: said,
         more: Some(ordered(model)).filter(|more| !more.is_empty()).unwrap_or_else(|| steady(model)),
     })
 }
@@ -153,22 +158,22 @@ fn rolling(model: &Model) -> Option<StageCaption> {
     let service = model.frame.service(view.containers.iter().find(is_old)?.service)?;
     let old = view.containers.iter().filter(is_old).filter(|it| it.service == service.id).count();
     let (ready, [most, least]) = (new_and_ready(model, service), model.bounds(service));
-    let said = filled(model, Text::AutoscaleRolling, &[&brief(&service.image), &ready, &service.desired, &old]);
+    let said = filled(model, Text::AutoscaleRolling, &[&shortened(&service.image), &ready, &service.desired, &old]);
     let why = || filled(model, Text::AutoscaleRollingWhy, &[&most, &least]);
-    Some(StageCaption { said, more: failing(model).map_or_else(why, |story| story.said) })
+    Some(StageCaption { text: said, more: failing(model).map_or_else(why, |story| story.text) })
 }
 
 fn failing(model: &Model) -> Option<StageCaption> {
     let all = || model.frame.view.containers.iter();
     if let Some(hung) = all().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0) {
-        let said = filled(model, Text::AutoscaleChecks, &[&brief(&hung.name), &hung.failed_checks]);
-        return Some(StageCaption { said, more: steady(model) });
+        let said = filled(model, Text::AutoscaleChecks, &[&shortened(&hung.name), &hung.failed_checks]);
+        return Some(StageCaption { text: said, more: steady(model) });
     }
     let (failed, due) =
         all().filter(|it| it.status == ContainerStatus::BackingOff).find_map(|it| Some((it, it.due?)))?;
     let longest = seconds_of(model.scenario.services.get(failed.service.index())?.restart.max);
     Some(StageCaption {
-        said: filled(model, Text::AutoscaleCrashLoop, &[&brief(&failed.name), &model.until(due)]),
+        text: filled(model, Text::AutoscaleCrashLoop, &[&shortened(&failed.name), &model.until(due)]),
         more: filled(model, Text::AutoscaleBackOffWhy, &[&failed.restarts, &longest]),
     })
 }
@@ -177,7 +182,7 @@ fn scaling(model: &Model) -> Option<StageCaption> {
     let (lang, scaler @ Scaler { spec, service, turn }) = (model.lang, model.scaler?);
     let Some(turn) = turn else {
         let said = filled(model, Text::AutoscaleNotYet, &[&service.ready, &service.desired, &seconds_of(spec.every)]);
-        return Some(StageCaption { said, more: costs(model) });
+        return Some(StageCaption { text: said, more: costs(model) });
     };
     let (from, to) = turn.replicas();
     let text = match to.cmp(&from) {
@@ -196,5 +201,5 @@ fn scaling(model: &Model) -> Option<StageCaption> {
     let warming = model.frame.view.containers.iter().filter(|container| model.is_warming(container)).count();
     more.extend((warming > 0).then(|| format!(" {}", filled(model, Text::AutoscaleWarmNote, &[&warming]))));
     let to = format_replicas(lang, to.into());
-    Some(StageCaption { said: filled(model, text, &[&brief(&service.name), &from, &to, &service.ready]), more })
+    Some(StageCaption { text: filled(model, text, &[&shortened(&service.name), &from, &to, &service.ready]), more })
 }

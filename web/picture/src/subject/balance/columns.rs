@@ -5,7 +5,7 @@ use super::recent::Recent;
 use crate::frame::Frame;
 use crate::numbers::{percent, short};
 use crate::parts::{inside, label, not_yet, pill, small, width};
-use crate::subject::canvas::{item, touchable};
+use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::{Lang, Text};
 use crate::ticks;
@@ -86,7 +86,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area, 
         }
         way(pen, source, [x, pills.y, top.max(all.y)], rank);
         item(pen, &format!("worker-{}", worker.id.0), (x, all.y), |pen| {
-            touchable(pen, ClickAction::Worker(worker.id), &worker_label(frame, canvas.lang, worker), |pen| {
+            button(pen, ClickAction::Worker(worker.id), &worker_label(frame, canvas.lang, worker), |pen| {
                 shape.queue(pen, worker);
                 shape.worker(pen, canvas, worker);
             });
@@ -115,7 +115,7 @@ fn way(pen: &mut SvgBuilder, source: Option<(f64, f64)>, [x, straight, end]: [f6
     let look = match rank {
         Some(0) => Style::line(Colour::Accent, 3.0),
         Some(_) => Style::line(Colour::Soft, 1.5).dash("4 3"),
-        None => Style::line(Colour::Strong, 1.0).pale(0.3),
+        None => Style::line(Colour::Strong, 1.0).opacity(0.3),
     };
     if let Some(from) = source {
         let half = (from.1 + straight) / 2.0;
@@ -208,7 +208,7 @@ impl Shape {
         if self.marked == Some(task.id) {
             Style::fill(Colour::Accent)
         } else {
-            Style::fill(Colour::class(task.class.0)).thin(0.5)
+            Style::fill(Colour::class(task.class.0)).fill_opacity(0.5)
         }
     }
 
@@ -220,7 +220,7 @@ impl Shape {
             pen.rect(
                 [-wide / 2.0, top - 2.0, wide, self.floor - top],
                 2.0,
-                Style::fill(Colour::class(first.class.0)).thin(0.5),
+                Style::fill(Colour::class(first.class.0)).fill_opacity(0.5),
             );
         } else {
             for (place, task) in worker.queue.tasks.iter().enumerate() {
@@ -251,7 +251,7 @@ impl Shape {
         for (place, task) in worker.running.iter().take(running).enumerate() {
             let slot = inner.cell(place, [running, 1], 1.0);
             let done = slot.height * (1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64).clamp(0.0, 1.0);
-            pen.rect(slot, 3.0, self.look(task).pale(0.35));
+            pen.rect(slot, 3.0, self.look(task).opacity(0.35));
             pen.rect(slot.split_top(done, 0.0).1, 3.0, self.look(task));
             let kind = TextStyle::new(12.0, Colour::Text).bold().middle();
             if width(kind, &task.name) + 12.0 <= slot.width && slot.height >= 20.0 && !is_absent {

@@ -84,8 +84,8 @@ fn central(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
     for place in 0..grid[0] * grid[1] {
         let cell = inner.cell(place % grid[1] * grid[0] + grid[0] - 1 - place / grid[1], grid, inner.width / 120.0);
         match queue.tasks.get(place) {
-            Some(task) => pen.rect(cell, cell.width / 8.0, Style::fill(Colour::class(task.class.0)).thin(0.6)),
-            None => pen.rect(cell, cell.width / 8.0, not_yet().pale(0.25)),
+            Some(task) => pen.rect(cell, cell.width / 8.0, Style::fill(Colour::class(task.class.0)).fill_opacity(0.6)),
+            None => pen.rect(cell, cell.width / 8.0, not_yet().opacity(0.25)),
         }
     }
 }

@@ -183,7 +183,7 @@ impl Region<'_> {
                 pen.hatch(cell, 5.0, Style::line(Colour::Bad, 1.0));
             } else {
                 let colour = worker.running.first().map_or(Colour::Panel, |task| Colour::class(task.class.0));
-                pen.rect(cell, 2.0, Style::fill(colour).thin(0.6).edge(Colour::Strong, 1.0));
+                pen.rect(cell, 2.0, Style::fill(colour).fill_opacity(0.6).edge(Colour::Strong, 1.0));
             }
         }
     }

@@ -8,7 +8,7 @@ use switchyard::trace::{CandidateId, Event, EventKind, Incident, Rule, Verdict};
 
 /// The most decisions that are read, and the most events that are read to find them.
 pub const PICKS: usize = 100;
-const REACH: usize = 4_000;
+const LOOK_BACK: usize = 4_000;
 
 /// A task that was given to a worker.
 pub struct Pick {
@@ -48,7 +48,7 @@ impl Recent {
     pub fn of(frame: &Frame) -> Self {
         let (trace, mut recent) = (frame.trace(), Self::default());
         let (mut failed, mut arrivals, mut first) = (Vec::new(), 0, frame.view.now);
-        for event in trace.until(frame.view.next).rev().take(REACH) {
+        for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
             if recent.news.is_none()
                 && (mark_of(&event.kind).is_some() || matches!(event.kind, EventKind::NodeSlowed { .. }))
             {

@@ -73,7 +73,7 @@ fn the_two_choices_are_told_with_what_they_held() {
             }
         }
         let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
-        let (drawn, said) = (Drawn::of(frame, Lang::En, DESK), (PICTURE.caption)(frame, Lang::En).said);
+        let (drawn, said) = (Drawn::of(frame, Lang::En, DESK), (PICTURE.caption)(frame, Lang::En).text);
         assert_eq!((drawn.texts_of("score-0"), drawn.keyed("score-").len()), (vec![&*format!("held {count} ✓")], 2));
         let has = |part: String| said.contains(&part);
         assert!(has(format!("went to {}, ", frame.node_name(node))), "{said}");
@@ -111,7 +111,7 @@ fn every_kind_of_knob_changes_the_result() {
         let [own, last] = [knob.chosen, knob.choices.len() - 1].map(|place| {
             let mut player = Player::new(knob.choices[place].applied(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
-            (PICTURE.caption)(&player.frame(), Lang::En).said
+            (PICTURE.caption)(&player.frame(), Lang::En).text
         });
         assert_ne!(own, last, "{key}");
     }

@@ -24,14 +24,14 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let recent = Recent::of(frame);
     let is_fresh = |event: &&Event| frame.view.now.since(event.at).0 <= frame.speed.simulated(CAPTION_SECONDS);
     let (said, more) = match (recent.news.as_ref().filter(is_fresh), recent.shown(frame)) {
-        (Some(event), Some(_)) => (news(frame, lang, event), state(frame, lang, &recent)),
+        (Some(event), Some(_)) => (event_caption(frame, lang, event), state(frame, lang, &recent)),
         (None, Some(pick)) => (Reason::of(frame, lang, pick).sentence, state(frame, lang, &recent)),
         (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
             (state(frame, lang, &recent), rule(frame, lang))
         }
         (_, None) => (lang.translate(Text::BalanceStart).to_owned(), rule(frame, lang)),
     };
-    StageCaption { said: brief(&said), more }
+    StageCaption { text: shortened(&said), more }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -44,7 +44,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// A sentence within the room of a caption, however long the names in it are.
-pub fn brief(sentence: &str) -> String {
+pub fn shortened(sentence: &str) -> String {
     match sentence.char_indices().nth(125) {
         Some((end, _)) => sentence[..end].to_owned() + "…",
         None => sentence.to_owned(),
@@ -65,7 +65,7 @@ fn rule(frame: &Frame, lang: Lang) -> String {
     filled(lang, Text::BalanceRule, &[&balancer_name(lang, frame.view.balance_policy.key), &present(frame).count()])
 }
 
-fn news(frame: &Frame, lang: Lang, event: &Event) -> String {
+fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
     match (&event.kind, &frame.view.metrics.resilience) {
         (EventKind::Resilience(what), Some(now)) if **what == (Incident::Reconfigured { part: Part::Errors }) => {
             lang.fill(Text::BalanceNowErrors, &[&percent(now.errors.rate)])
@@ -118,12 +118,12 @@ fn result(frame: &Frame, lang: Lang) -> StageCaption {
     let ejections = metrics.resilience.as_ref().and_then(|it| it.healing.as_ref()).map_or(0, |it| it.ejections);
     if let Some(clients) = metrics.clients().filter(|clients| clients.failed > 0) {
         let said = filled(lang, Text::BalanceEndFailed, &[&clients.failed, &clients.requests, &ejections]);
-        return StageCaption { said, more: left_over(frame, lang).unwrap_or_else(|| latency(frame, lang)) };
+        return StageCaption { text: said, more: left_over(frame, lang).unwrap_or_else(|| latency(frame, lang)) };
     }
     let busy = |worker: &&WorkerView| (worker.utilisation * 1e6) as u64;
     let spread = present(frame).max_by_key(busy).zip(present(frame).min_by_key(busy)).map(|(most, least)| {
         let shares = [most, least].map(|worker| percent(worker.utilisation));
         lang.fill(Text::BalanceEndBusy, &[&most.name, &shares[0], &least.name, &shares[1]])
     });
-    StageCaption { said: latency(frame, lang), more: left_over(frame, lang).or(spread).unwrap_or_default() }
+    StageCaption { text: latency(frame, lang), more: left_over(frame, lang).or(spread).unwrap_or_default() }
 }

@@ -5,7 +5,7 @@ use super::lanes::{ALIVE, StateStyle};
 use super::traffic::{self, Member, Message};
 use super::watch::{Method, Watch, is_down};
 use crate::parts::{inside, label, small, width};
-use crate::subject::canvas::{item, touchable};
+use crate::subject::canvas::{button, item};
 use crate::subject::past;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -96,7 +96,7 @@ impl Circle<'_> {
                 let colour = if method == Method::Gossip { Colour::Accent } else { Colour::Strong };
                 pen.line(
                     [from.0, from.1, to.0, to.1],
-                    Style::line(colour, 1.5).pale(if method == Method::Gossip { 1.0 } else { 0.4 }),
+                    Style::line(colour, 1.5).opacity(if method == Method::Gossip { 1.0 } else { 0.4 }),
                 );
                 if message.is_lost { cross(pen, to) } else { pen.head(from, to, colour) }
             }
@@ -217,7 +217,7 @@ impl Circle<'_> {
             }
         };
         item(pen, &format!("member-{place}"), at, |pen| match member {
-            Some(worker) => touchable(pen, ClickAction::Worker(worker.id), name, draw),
+            Some(worker) => button(pen, ClickAction::Worker(worker.id), name, draw),
             None => draw(pen),
         });
     }

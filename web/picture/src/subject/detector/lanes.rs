@@ -44,7 +44,7 @@ impl StateStyle {
     }
 
     pub fn look(self) -> Style {
-        Style::fill(self.1).thin(if self.2 {
+        Style::fill(self.1).fill_opacity(if self.2 {
             1.0
         } else if self.1 == Colour::Good {
             0.17
@@ -80,7 +80,7 @@ pub fn draw(
         let row = scale.area.cell(place, [1, lanes.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
         label(pen, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
-        pen.rect(row, 2.0, Style::fill(Colour::Line).thin(0.3));
+        pen.rect(row, 2.0, Style::fill(Colour::Line).fill_opacity(0.3));
         item(pen, &format!("{key}-{place}"), (0.0, 0.0), |pen| stretches(pen, canvas, lane, scale, row));
     }
     let x = scale.x(canvas.frame.view.now);

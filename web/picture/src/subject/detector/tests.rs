@@ -46,7 +46,7 @@ fn verdicts_are_those_that_the_run_counts() {
             let (watch, figures) = (Watch::of(frame).unwrap(), frame.view.metrics.detector().unwrap());
             let wrong = watch.verdicts.iter().filter(|verdict| verdict.failed.is_none()).count() as u64;
             assert_eq!([wrong, watch.verdicts.len() as u64 - wrong], [figures.false_alarms, figures.detected], "{key}");
-            let (said, focus) = ((PICTURE.caption)(frame, Lang::En).said, watch.focus);
+            let (said, focus) = ((PICTURE.caption)(frame, Lang::En).text, watch.focus);
             assert!(!said.contains("has not declared") || focus.health == Health::Crashed && !focus.suspected);
             assert!(!said.starts_with("The monitor declared") || focus.health == Health::Crashed && focus.suspected);
         });
@@ -99,7 +99,7 @@ fn units_serve_as_the_view_says() {
             }
             let is_up = view.availability.as_ref().unwrap().up;
             assert_eq!(drawn.texts_of("service")[0] == "Service up", is_up);
-            assert!(frame.view.over || (PICTURE.caption)(frame, Lang::En).said.contains("is down") != is_up);
+            assert!(frame.view.over || (PICTURE.caption)(frame, Lang::En).text.contains("is down") != is_up);
         });
     }
 }

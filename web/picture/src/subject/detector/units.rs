@@ -6,7 +6,7 @@ use crate::chart::Scale;
 use crate::frame::Frame;
 use crate::numbers::short;
 use crate::parts::{inside, label, name, small, width};
-use crate::subject::canvas::{item, touchable};
+use crate::subject::canvas::{button, item};
 use crate::subject::past;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
@@ -72,7 +72,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
     for (unit, area) in &tiles {
         let draw = |pen: &mut SvgBuilder| {
-            touchable(pen, ClickAction::Worker(unit.worker.id), &unit.worker.name, |pen| tile(pen, canvas, unit, *area))
+            button(pen, ClickAction::Worker(unit.worker.id), &unit.worker.name, |pen| tile(pen, canvas, unit, *area))
         };
         item(pen, &format!("unit-{}", unit.worker.id.0), (0.0, 0.0), draw);
     }
@@ -121,7 +121,7 @@ fn zone_box(pen: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
     if zone.is_empty() {
         return area;
     }
-    pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Line).thin(0.4).edge(Colour::Strong, 1.0));
+    pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Line).fill_opacity(0.4).edge(Colour::Strong, 1.0));
     let (inner, title) =
         (area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0), canvas.fill(Text::DetectorZone, &[zone]));
     label(pen, (area.middle().0, inner.bottom() - 1.0), small().bold().middle(), inner.width, &title);
@@ -140,7 +140,7 @@ fn tile(pen: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     let shelves = (((area.height - 50.0) / 22.0) as u32).min(3);
     let (x, mut y) = (area.middle().0, area.middle().1 - (f64::from(shelves) * 22.0 + 32.0) / 2.0);
     for _ in 0..shelves {
-        pen.rect([x - 28.0, y, 56.0, 17.0], 3.0, Style::fill(colour).thin(0.12).edge(colour, 1.2));
+        pen.rect([x - 28.0, y, 56.0, 17.0], 3.0, Style::fill(colour).fill_opacity(0.12).edge(colour, 1.2));
         pen.circle(
             x + 18.0,
             y + 8.5,
@@ -220,7 +220,7 @@ pub fn options(pen: &mut SvgBuilder, canvas: &Canvas, figures: &AvailabilityFigu
         let spares = canvas.lang.count(option.spares.into(), Text::DetectorOneSpare, Text::DetectorManySpares);
         label(pen, (row.x, y), kind, 70.0, &spares);
         let bar = Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / most, 20.0);
-        pen.rect(bar, 3.0, Style::fill(Colour::Accent).thin(if is_own { 1.0 } else { 0.25 }));
+        pen.rect(bar, 3.0, Style::fill(Colour::Accent).fill_opacity(if is_own { 1.0 } else { 0.25 }));
         let values = [short(option.nines, 1), short(option.downtime, u32::from(option.downtime < 100.0))];
         let text = canvas.fill(Text::DetectorOption, &[&values[0], &values[1]]);
         label(pen, (bar.right() + 8.0, y), kind, row.right() - bar.right() - 8.0, &text);

@@ -6,7 +6,7 @@ use super::watch::{Method, Watch, is_down};
 use crate::frame::Frame;
 use crate::numbers::{decimal, length, seconds, short};
 use crate::subject::past;
-use crate::subject::requests::words::brief;
+use crate::subject::requests::words::shortened;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::sentence;
 use crate::wording::story::StageCaption;
@@ -23,7 +23,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         (Some(figures), _) => of_service(frame, lang, figures),
         (None, Some((watch, figures))) if frame.view.over => result(frame, lang, &watch, figures),
         (None, Some((watch, figures))) => of_detector(frame, lang, &watch, figures),
-        (None, None) => StageCaption { said: lang.translate(Text::DetectorNoWorkers).to_owned(), more: String::new() },
+        (None, None) => StageCaption { text: lang.translate(Text::DetectorNoWorkers).to_owned(), more: String::new() },
     };
     let unfinished = frame.view.over.then(|| past::world(frame).progress().unfinished).flatten();
     match unfinished.filter(|it| it.stuck > 0) {
@@ -47,7 +47,7 @@ fn result(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -
         0 => lang.fill(Text::DetectorCost, &[&short(figures.messages, 1)]),
         count => lang.fill(Text::DetectorMissed, &[&count.to_string()]),
     };
-    StageCaption { said, more }
+    StageCaption { text: said, more }
 }
 
 /// What the monitor and the other workers that are up think of the worker in question.
@@ -59,7 +59,7 @@ fn opinions(frame: &Frame, watch: &Watch) -> Vec<Opinion> {
 
 /// How the members are divided, or how long the monitor will wait.
 fn beliefs(frame: &Frame, lang: Lang, watch: &Watch) -> String {
-    let (name, opinions) = (brief(&watch.focus.name), opinions(frame, watch));
+    let (name, opinions) = (shortened(&watch.focus.name), opinions(frame, watch));
     let count = |status| opinions.iter().filter(|it| it.status() == status).count().to_string();
     let (all, dead) = (opinions.len().to_string(), count(Status::Confirm));
     let (world, now) = (past::world(frame), frame.view.now);
@@ -80,27 +80,27 @@ fn beliefs(frame: &Frame, lang: Lang, watch: &Watch) -> String {
 }
 
 fn of_detector(frame: &Frame, lang: Lang, watch: &Watch, figures: &DetectorFigures) -> StageCaption {
-    let (now, name, beliefs) = (frame.view.now, brief(&watch.focus.name), beliefs(frame, lang, watch));
+    let (now, name, beliefs) = (frame.view.now, shortened(&watch.focus.name), beliefs(frame, lang, watch));
     let so_far = lang.fill(Text::DetectorSaySoFar, &[&figures.false_alarms.to_string()]);
     let (fault, lately) = (watch.fault().filter(|fault| fault.to.is_none()), watch.before(now, 2));
     let is_news = |at: Time| at >= lately && fault.is_none_or(|fault| at > fault.from);
     if let Some(wrong) = watch.verdicts.last().filter(|it| it.failed.is_none() && is_news(it.from)) {
-        let values = [brief(&frame.node_name(wrong.node)), length(wrong.silence)];
-        return StageCaption { said: lang.fill(Text::DetectorSayFalse, &[&values[0], &values[1]]), more: so_far };
+        let values = [shortened(&frame.node_name(wrong.node)), length(wrong.silence)];
+        return StageCaption { text: lang.fill(Text::DetectorSayFalse, &[&values[0], &values[1]]), more: so_far };
     }
     let verdict = watch.verdict().filter(|it| it.to.is_none()).and_then(|it| Some(it.from.since(it.failed?)));
     match (fault, verdict) {
         (Some(_), Some(after)) => {
-            StageCaption { said: lang.fill(Text::DetectorSayDead, &[&name, &length(after)]), more: beliefs }
+            StageCaption { text: lang.fill(Text::DetectorSayDead, &[&name, &length(after)]), more: beliefs }
         }
         (Some(fault), None) if !watch.focus.suspected => {
             let said = lang.fill(
                 Text::DetectorSayUndetected,
                 &[&name, lang.translate(fault.kind), &rounded(now.since(fault.from))],
             );
-            StageCaption { said, more: beliefs }
+            StageCaption { text: said, more: beliefs }
         }
-        _ => StageCaption { said: beliefs, more: so_far },
+        _ => StageCaption { text: beliefs, more: so_far },
     }
 }
 
@@ -109,7 +109,7 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Stage
     if frame.view.over {
         let said = lang.fill(Text::DetectorServiceResult, &[&measured, &figures.outages.to_string()]);
         return StageCaption {
-            said,
+            text: said,
             more: lang.fill(Text::DetectorServiceCosts, &[&formula, &seconds(figures.mttr), &seconds(figures.rpo)]),
         };
     }
@@ -118,7 +118,7 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Stage
     let matching = |state| units.iter().filter(move |unit| unit.state == state);
     let [common, spares] = [UnitState::CommonCause, UnitState::Spare].map(|state| matching(state).count());
     let said = match (figures.up, matching(UnitState::TakingOver).next()) {
-        (false, Some(unit)) => lang.fill(Text::DetectorSayTakeover, &[&brief(&unit.worker.name)]),
+        (false, Some(unit)) => lang.fill(Text::DetectorSayTakeover, &[&shortened(&unit.worker.name)]),
         (true, _) if common > 0 => lang.fill(Text::DetectorSaySurvives, &[&common.to_string(), &serving, &needed]),
         (false, _) if common > 0 => lang.fill(Text::DetectorSayCommon, &[&common.to_string()]),
         (false, _) => lang.fill(Text::DetectorSayOutage, &[&serving, &needed]),
@@ -136,12 +136,12 @@ fn of_service(frame: &Frame, lang: Lang, figures: &AvailabilityFigures) -> Stage
             if ago.0 < 3 * DAY { length(ago) } else { lang.fill(Text::DetectorDays, &[&(ago.0 / DAY).to_string()]) };
         lang.fill(Text::DetectorSayAgo, &[&ago, &sentence(frame, lang, &event)])
     });
-    StageCaption { said, more: more.unwrap_or_default() }
+    StageCaption { text: said, more: more.unwrap_or_default() }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let about = |name: &str, state: Text| lang.fill(Text::RequestsTellState, &[name, lang.translate(state)]);
-    let mut sentences = vec![caption(frame, lang).said];
+    let mut sentences = vec![caption(frame, lang).text];
     if frame.view.metrics.availability().is_some() {
         sentences
             .extend(units::all(frame).iter().take(24).map(|unit| about(&unit.worker.name, units::word(unit.state))));

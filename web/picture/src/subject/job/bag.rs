@@ -3,7 +3,7 @@
 use super::model::Model;
 use super::tile::{State, titled};
 use crate::parts::{inside, small};
-use crate::subject::canvas::{ClickAction, item, touchable};
+use crate::subject::canvas::{ClickAction, button, item};
 use crate::subject::lanes::{listed, time};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
@@ -51,7 +51,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
             match column.task {
                 Some(task) => item(pen, &format!("tile-{:?}-{}", column.state, task.0), (0.0, 0.0), |pen| {
                     if columns.len() <= TOUCHED_MAX {
-                        touchable(pen, ClickAction::Task(task), &column.name, draw)
+                        button(pen, ClickAction::Task(task), &column.name, draw)
                     } else {
                         draw(pen)
                     }

@@ -163,11 +163,11 @@ fn bars(pen: &mut SvgBuilder, model: &Model, past: &Past, scale: Scale, lane: im
         let is_wasted = bar.outcome == Outcome::Lost
             || bar.outcome == Outcome::Preempted && session.world().job_task(bar.task).is_some();
         if fetching.width > 0.0 {
-            pen.hatch(fetching, 5.0, Style::line(colour, 1.0).pale(0.7));
+            pen.hatch(fetching, 5.0, Style::line(colour, 1.0).opacity(0.7));
         }
-        bars.add(pen, area, Style::fill(colour).thin(if is_open { 1.0 } else { 0.28 }));
+        bars.add(pen, area, Style::fill(colour).fill_opacity(if is_open { 1.0 } else { 0.28 }));
         if is_wasted {
-            pen.hatch(area, 7.0, Style::line(colour, 1.0).pale(0.45));
+            pen.hatch(area, 7.0, Style::line(colour, 1.0).opacity(0.45));
         }
         // Tasks that need less than a processor share a lane: only one of them is named.
         if taken.iter().any(|other| other.meets(whole.inset(0.5, 0.5))) {
@@ -182,7 +182,7 @@ fn bars(pen: &mut SvgBuilder, model: &Model, past: &Past, scale: Scale, lane: im
         );
         if let Some(end) = session.world().projected_end(bar.node, bar.task).filter(|_| is_open) {
             let ahead = Area { x: whole.right(), width: scale.x(end) - whole.right(), ..lane };
-            pen.rect(ahead.inset(0.0, 0.5), 2.0, Style::fill(colour).thin(0.07).edge(colour, 1.0).dash("4 3"));
+            pen.rect(ahead.inset(0.0, 0.5), 2.0, Style::fill(colour).fill_opacity(0.07).edge(colour, 1.0).dash("4 3"));
             forecast(pen, model, bar, ahead, colour);
         }
     }

@@ -5,7 +5,7 @@ use super::tile::{State, titled};
 use crate::chart::bars::caption_bar;
 use crate::layout::layers::{Item, Layers, Sizes};
 use crate::parts::inside;
-use crate::subject::canvas::{ClickAction, item, touchable};
+use crate::subject::canvas::{ClickAction, button, item};
 use crate::subject::lanes::time;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -37,9 +37,7 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area
                 let told =
                     model.lang.fill(Text::GraphLabel, &[&vertex.0.name, model.lang.translate(state(vertex).text())]);
                 match vertex.1.task.filter(|_| vertices.len() <= TOUCHED_MAX) {
-                    Some(task) => {
-                        touchable(pen, ClickAction::Task(task), &told, |pen| task_box(pen, model, vertex, cell))
-                    }
+                    Some(task) => button(pen, ClickAction::Task(task), &told, |pen| task_box(pen, model, vertex, cell)),
                     None => task_box(pen, model, vertex, cell),
                 }
             });

@@ -2,7 +2,7 @@
 
 use crate::numbers::short;
 use crate::subject::knob::{Choice, Knob};
-use crate::subject::lanes::{brief, policies};
+use crate::subject::lanes::{policies, shortened};
 use crate::text::{Lang, Text};
 use switchyard::place::Place;
 use switchyard::queue::Queue;
@@ -26,7 +26,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let place = |usual: &[&str]| policies::<Place>(lang, Text::PlacementRule, own.place.key(), usual);
     Some(match () {
         () if own.binding != Binding::Late || tasks().nth(nodes).is_none() => {
-            let label = lang.fill(Text::JobKnobSpeed, &[&brief(first.name.as_deref().unwrap_or("w1"))]);
+            let label = lang.fill(Text::JobKnobSpeed, &[&shortened(first.name.as_deref().unwrap_or("w1"))]);
             let choice = |speed: f64| Choice::new(format!("×{}", short(speed, 3)), "nodes.0.speed", short(speed, 3));
             Knob::numeric(&label, first.speed, &[0.25, 0.5, 1.0, 2.0, 4.0], choice)
         }

@@ -3,8 +3,8 @@
 use super::model::Model;
 use super::tile::{State, meter, stage_colour, titled};
 use crate::parts::{heading, inside, label, name, small, width};
-use crate::subject::canvas::{ClickAction, item, touchable};
-use crate::subject::lanes::brief;
+use crate::subject::canvas::{ClickAction, button, item};
+use crate::subject::lanes::shortened;
 use crate::text::{Text, class_name};
 use switchyard::view::{BatchJobView, BatchStageView, BatchStatus, BatchView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -49,7 +49,10 @@ fn flow(pen: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
             let edge = grid.cell(row, [1, 4], 0.0).middle().1;
             let mut fan = |from: f64, to: f64| {
                 let bend = (from + to) / 2.0;
-                pen.curve([(from, edge), (bend, edge), (bend, y), (to, y)], Style::line(Colour::Link, 1.0).pale(0.7));
+                pen.curve(
+                    [(from, edge), (bend, edge), (bend, y), (to, y)],
+                    Style::line(Colour::Link, 1.0).opacity(0.7),
+                );
             };
             fan(own.right() + 2.0, barrier.x);
             if place > 0 {
@@ -106,7 +109,7 @@ fn tiles(pen: &mut SvgBuilder, model: &Model, (place, stage): (usize, &BatchStag
             inside(pen, own, TextStyle::new(11.0, colour), &[&(index + 1).to_string()]);
         };
         item(pen, &format!("tile-{state:?}-{place}-{index}"), (cell.x, cell.y), |pen| match race {
-            Some(race) => touchable(pen, ClickAction::Task(race.original.task.id), &race.original.task.name, draw),
+            Some(race) => button(pen, ClickAction::Task(race.original.task.id), &race.original.task.name, draw),
             None => draw(pen),
         });
     }
@@ -136,7 +139,7 @@ fn bars(pen: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
         let done = meter(pen, bar, colour, share(stage.done));
         let running = Area { x: done.right(), width: bar.width * share(stage.running + stage.fetching), ..bar };
         let slow = model.races.iter().filter(|race| race.original.task.class == stage.class).count();
-        pen.rect(running, 2.0, Style::fill(colour).thin(0.4));
+        pen.rect(running, 2.0, Style::fill(colour).fill_opacity(0.4));
         pen.rect(
             Area { width: running.width.min(bar.width * share(slow as u32)), ..running },
             1.0,
@@ -147,5 +150,5 @@ fn bars(pen: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
 
 fn title(model: &Model, name: &str, stage: &BatchStageView) -> String {
     let done = model.lang.fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
-    model.lang.fill(Text::GraphLabel, &[&brief(name), &done])
+    model.lang.fill(Text::GraphLabel, &[&shortened(name), &done])
 }

@@ -15,7 +15,7 @@ fn at(key: &str, seconds: u64) -> Frame {
 }
 
 fn said(frame: &Frame) -> String {
-    (PICTURE.caption)(frame, Lang::En).said
+    (PICTURE.caption)(frame, Lang::En).text
 }
 
 #[test]

@@ -45,7 +45,7 @@ impl State {
             Self::Held | Self::Rejected => Style::fill(Colour::Panel).edge(colour, 1.0).dash("4 3"),
             Self::Ready => Style::fill(Colour::Panel).edge(colour, 1.5),
             Self::Running => Style::fill(colour),
-            Self::Done => Style::fill(colour).thin(0.24),
+            Self::Done => Style::fill(colour).fill_opacity(0.24),
         };
         pen.rect(area, radius, look);
         if self == Self::Rejected {
@@ -72,7 +72,7 @@ pub fn titled(pen: &mut SvgBuilder, area: Area, title: &str, (note, colour): (&s
 /// A bar that is filled up to a share.
 pub fn meter(pen: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
     let filled = Area { width: area.width * share.clamp(0.0, 1.0), ..area };
-    pen.rect(area, 3.0, Style::fill(colour).thin(0.16));
+    pen.rect(area, 3.0, Style::fill(colour).fill_opacity(0.16));
     pen.rect(filled, 3.0, Style::fill(colour));
     filled
 }

@@ -4,7 +4,7 @@ use super::model::{Model, Race, Shape};
 use super::tile::State;
 use crate::frame::Frame;
 use crate::numbers::{percent, short};
-use crate::subject::lanes::{Past, brief, ending, latest, seconds, time};
+use crate::subject::lanes::{Past, ending, latest, seconds, shortened, time};
 use crate::text::{Lang, Text};
 use crate::wording::headline;
 use crate::wording::story::StageCaption;
@@ -31,13 +31,14 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         (None, Some(event)) => describe_event(&model, &event),
         (None, None) => lang.translate(Text::JobNotYet).to_owned(),
     };
-    StageCaption { said, more: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
+    StageCaption { text: said, more: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let (model, StageCaption { said, more }) = (Model::of(frame, lang), caption(frame, lang));
-    let line =
-        |name: &str, state: &str| lang.fill(Text::GraphLabel, &[&brief(name), state]) + lang.translate(Text::FullStop);
+    let (model, StageCaption { text: said, more }) = (Model::of(frame, lang), caption(frame, lang));
+    let line = |name: &str, state: &str| {
+        lang.fill(Text::GraphLabel, &[&shortened(name), state]) + lang.translate(Text::FullStop)
+    };
     let mut sentences = vec![said, more];
     match &model.shape {
         Shape::Graph(vertices) => {
@@ -56,7 +57,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         Shape::Bag => sentences.extend(frame.view.workers.iter().take(SENTENCES_MAX).map(|worker| {
             line(
                 &worker.name,
-                &worker.running.first().map_or(lang.translate(Text::Idle).to_owned(), |task| brief(&task.name)),
+                &worker.running.first().map_or(lang.translate(Text::Idle).to_owned(), |task| shortened(&task.name)),
             )
         })),
     }
@@ -81,7 +82,7 @@ fn rank(kind: &EventKind) -> u8 {
 
 fn describe_event(model: &Model, event: &Event) -> String {
     let (frame, lang) = (model.frame, model.lang);
-    let name = |task: TaskId| brief(&frame.task_name(task));
+    let name = |task: TaskId| shortened(&frame.task_name(task));
     match event.kind {
         EventKind::TaskStarted { task, node, remaining, .. } => {
             let text = if model.vertex(task).is_some_and(|it| it.critical) {
@@ -89,10 +90,10 @@ fn describe_event(model: &Model, event: &Event) -> String {
             } else {
                 Text::JobStarts
             };
-            lang.fill(text, &[&name(task), &brief(&frame.node_name(node)), &time(remaining)])
+            lang.fill(text, &[&name(task), &shortened(&frame.node_name(node)), &time(remaining)])
         }
         EventKind::TaskCompleted { task, node, .. } => {
-            lang.fill(Text::JobEnds, &[&name(task), &brief(&frame.node_name(node))])
+            lang.fill(Text::JobEnds, &[&name(task), &shortened(&frame.node_name(node))])
         }
         EventKind::TaskArrived { task, work, .. } => lang.fill(Text::QueueArrives, &[&name(task), &time(work)]),
         _ => headline(frame, lang, event),
@@ -100,7 +101,7 @@ fn describe_event(model: &Model, event: &Event) -> String {
 }
 
 fn raced(model: &Model, Race { original, copy }: &Race) -> String {
-    let (name, own) = (brief(&original.task.name), percent(original.progress()));
+    let (name, own) = (shortened(&original.task.name), percent(original.progress()));
     let Some(copy) = copy else {
         return model.lang.fill(Text::JobStraggles, &[&name, &own, &short(original.member.slowdown(), 1)]);
     };
@@ -120,5 +121,5 @@ fn verdict(model: &Model) -> String {
         return String::new();
     };
     let took = time(last.end.unwrap_or(Time::ZERO).since(last.start));
-    lang.fill(Text::JobLast, &[&brief(&frame.task_name(last.task)), &brief(&frame.node_name(last.node)), &took])
+    lang.fill(Text::JobLast, &[&shortened(&frame.task_name(last.task)), &shortened(&frame.node_name(last.node)), &took])
 }

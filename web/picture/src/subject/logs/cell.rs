@@ -86,7 +86,7 @@ pub fn strip(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area:
 fn ground(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
     let (canvas, node) = (table.canvas, row.node);
     if store != Store::Memory {
-        pen.rect(area, 7.0, Style::fill(Colour::Strong).thin(0.14));
+        pen.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
     }
     if store != Store::Both {
         let is_faulty =
@@ -105,7 +105,7 @@ fn ground(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Ar
 fn snapshot(pen: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block: Area) {
     let Some((last, _)) = row.node.replica.snapshot else { return };
     let (strength, on) = if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
-    pen.rect(block, 5.0, Style::fill(Colour::Class7).thin(strength));
+    pen.rect(block, 5.0, Style::fill(Colour::Class7).fill_opacity(strength));
     let long = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
     inside(pen, block, TextStyle::new(12.0, on).bold(), &[&long, table.canvas.translate(Text::LogsSnapshot)]);
 }
@@ -129,12 +129,12 @@ fn dots(pen: &mut SvgBuilder, table: &Table, cell: Cell, room: Area) {
 fn entry(pen: &mut SvgBuilder, table: &Table, cell: Cell, letter: Option<char>, room: Area) {
     let (colour, (x, y), reach) = (colour(table, cell), room.middle(), (0.22 * room.height).min(0.25 * room.width));
     let (look, on, term) = match cell {
-        Cell::InMemory(term) => (Style::fill(colour).thin(0.18), Colour::Text, term),
+        Cell::InMemory(term) => (Style::fill(colour).fill_opacity(0.18), Colour::Text, term),
         Cell::Stored(term) => (Style::fill(colour), Colour::OnTerm, term),
         Cell::Unsynced(term) | Cell::Cached(term) => {
             (Style::fill(Colour::Panel).edge(colour, 1.5).dash("4 3"), colour, term)
         }
-        Cell::Conflicting(term) => (Style::fill(colour).thin(0.2).edge(Colour::Bad, 1.5), Colour::Text, term),
+        Cell::Conflicting(term) => (Style::fill(colour).fill_opacity(0.2).edge(Colour::Bad, 1.5), Colour::Text, term),
         Cell::Corrupt => {
             pen.rect(room, 5.0, Style::fill(Colour::BadWash).edge(colour, 2.0));
             let crack = [
@@ -159,7 +159,7 @@ fn entry(pen: &mut SvgBuilder, table: &Table, cell: Cell, letter: Option<char>, 
     };
     pen.rect(room, 5.0, look);
     if matches!(cell, Cell::Conflicting(_)) {
-        pen.hatch(room.inset(1.0, 1.0), 8.0, Style::line(colour, 1.2).pale(0.5));
+        pen.hatch(room.inset(1.0, 1.0), 8.0, Style::line(colour, 1.2).opacity(0.5));
     }
     let size = (0.45 * room.height).min(0.45 * room.width).clamp(11.0, 20.0).floor();
     inside(

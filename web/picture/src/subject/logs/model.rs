@@ -10,7 +10,7 @@ use switchyard::view::{ControlView, Health};
 use switchyard::world::ReplicaLog;
 
 /// How many events are looked back.
-pub const REACH: usize = 8_000;
+pub const LOOK_BACK: usize = 8_000;
 /// How many entries of two logs are compared.
 const COMPARED: usize = 256;
 
@@ -63,7 +63,7 @@ impl<'a> Logs<'a> {
         for place in 0..logs.rows.len() {
             (logs.rows[place].conflict, logs.rows[place].once) = (logs.conflict(place), logs.once(place));
         }
-        frame.trace().until(view.next).rev().take(REACH).for_each(|event| logs.note_repair(event));
+        frame.trace().until(view.next).rev().take(LOOK_BACK).for_each(|event| logs.note_repair(event));
         logs
     }
 
@@ -166,6 +166,6 @@ fn violated(frame: &Frame) -> Option<(u64, u64)> {
         _ => None,
     };
     let at = frame.view.broken_at.filter(|_| broken.invariant == Invariant::LeaderCompleteness);
-    let end = at.and_then(|at| trace.until(at).rev().take(REACH).find_map(end_of_log));
+    let end = at.and_then(|at| trace.until(at).rev().take(LOOK_BACK).find_map(end_of_log));
     Some((end.map_or(broken.index.0, |end| broken.index.0.min(end + 1)), broken.index.0))
 }

@@ -6,7 +6,7 @@ use super::model::Row;
 use super::words;
 use crate::parts::{inside, label, name, small, width};
 use crate::subject::ClickAction;
-use crate::subject::canvas::{item, touchable};
+use crate::subject::canvas::{button, item};
 use crate::text::Text;
 use switchyard::consensus::{Flow, Role};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -33,7 +33,7 @@ pub fn draw(pen: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
     } else {
         Area { x: 0.0, width: area.x, ..strips }
     };
-    touchable(pen, ClickAction::Replica(row.node.id), &row.node.name, |pen| who(pen, table, row, room));
+    button(pen, ClickAction::Replica(row.node.id), &row.node.name, |pen| who(pen, table, row, room));
     marks(pen, table, row, strips, if has_marks { LINE } else { 0.0 });
     let (colour, note) = words::note(canvas.frame, canvas.lang, table.logs, row);
     if has_note {
@@ -56,9 +56,9 @@ fn who(pen: &mut SvgBuilder, table: &Table, row: &Row, room: Area) {
     let (node, canvas, words) = (row.node, table.canvas, table.words);
     let (colour, y) = (Colour::term(words.ordinal(node.replica.current_term)), room.middle().1);
     let radius = if canvas.is_narrow() { 10.0_f64 } else { 26.0 }.min(0.42 * room.height + 2.0);
-    let look = Style::fill(colour).pale(if row.is_down() { 0.45 } else { 1.0 });
+    let look = Style::fill(colour).opacity(if row.is_down() { 0.45 } else { 1.0 });
     let (is_large, x) = (radius > 22.0, if canvas.is_narrow() { 11.0 } else { 28.0 });
-    pen.rect(Area { width: room.width.min(150.0), ..room }, 0.0, Style::fill(Colour::Panel).thin(0.0));
+    pen.rect(Area { width: room.width.min(150.0), ..room }, 0.0, Style::fill(Colour::Panel).fill_opacity(0.0));
     pen.circle(x, y, radius, look);
     let leads = node.replica.role == Role::Leader && !row.is_down();
     if leads {

@@ -59,7 +59,7 @@ impl Table<'_> {
         let (canvas, mut hint_end) = (self.canvas, self.canvas.area.width);
         if let Some((first, last)) = self.logs.violated {
             let (from, to) = (self.edge(first - 1), self.edge(last));
-            pen.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).thin(0.11));
+            pen.rect([from, 0.0, to - from, self.cells.bottom()], 8.0, Style::fill(Colour::Bad).fill_opacity(0.11));
             let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
             let (text, kind) = (
                 canvas.fill(text, &[&words::range(canvas.lang, first, last)]),

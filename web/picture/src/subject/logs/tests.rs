@@ -27,7 +27,7 @@ fn at(key: &str, millis: u64) -> Frame {
 }
 
 fn said(frame: &Frame) -> String {
-    (PICTURE.caption)(frame, Lang::En).said
+    (PICTURE.caption)(frame, Lang::En).text
 }
 
 /// The indices at which the disk of a node is drawn so.

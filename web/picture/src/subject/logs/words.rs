@@ -1,6 +1,6 @@
 //! The caption and the description of the logs.
 
-use super::model::{Logs, REACH, Row};
+use super::model::{LOOK_BACK, Logs, Row};
 use crate::frame::{Frame, Side};
 use crate::numbers::bytes;
 use crate::text::{Lang, Text, unfinished_sentence};
@@ -39,15 +39,15 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if view.over {
         let unfinished = (frame.side == Side::Here).then(|| session.world().progress().unfinished).flatten();
         let more = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(more);
-        return StageCaption { said: counted(Text::LogsEnd), more: more.unwrap_or_default() };
+        return StageCaption { text: counted(Text::LogsEnd), more: more.unwrap_or_default() };
     }
-    let said = news(frame, lang).unwrap_or_else(|| match logs.leader() {
+    let said = event_caption(frame, lang).unwrap_or_else(|| match logs.leader() {
         Some(leader) => lang.fill(Text::LogsSaysCommitted, &[&leader.node.name, &leader.commit.to_string()]),
         None if commit == 0 => lang.translate(Text::LogsSaysStart).to_owned(),
         None => lang.fill(Text::LogsSaysLeaderless, &[&counts[2]]),
     });
     StageCaption {
-        said,
+        text: said,
         more: more.unwrap_or_else(|| counted(if commit == 0 { Text::LogsRule } else { Text::LogsHeld })),
     }
 }
@@ -60,7 +60,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         let note = note(frame, lang, &logs, row).1;
         lang.fill(Text::LogsRow, &[&row.node.name, role(words, row), &last, &durable, &commit, &note])
     };
-    violation(frame, lang, &logs).map(|story| story.said).into_iter().chain(logs.rows.iter().map(row)).collect()
+    violation(frame, lang, &logs).map(|story| story.text).into_iter().chain(logs.rows.iter().map(row)).collect()
 }
 
 fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
@@ -74,15 +74,15 @@ fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
     };
     let property = || lang.fill(Text::LogsProperty, &[lang.translate(promise_text(broken.invariant))]);
     let more = excuses(frame, lang).into_iter().next().unwrap_or_else(property);
-    Some(StageCaption { said: lang.fill(Text::LogsSaysViolated, &[&what]), more })
+    Some(StageCaption { text: lang.fill(Text::LogsSaysViolated, &[&what]), more })
 }
 
 /// The weightiest of the recent events. Without a stream of commands nothing else happens, so the last one stays.
-fn news(frame: &Frame, lang: Lang) -> Option<String> {
+fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
     let (trace, view) = (frame.trace(), &frame.view);
     let is_quiet = view.classes.is_empty();
     let fresh = Duration::from_millis(if is_quiet { 25 } else { 800 });
-    let past = || trace.until(view.next).rev().take(REACH).filter(|event| weight(event) > u8::from(!is_quiet));
+    let past = || trace.until(view.next).rev().take(LOOK_BACK).filter(|event| weight(event) > u8::from(!is_quiet));
     let recent = past().take_while(|event| view.now.since(event.at) <= fresh);
     let event = recent.min_by_key(|event| u8::MAX - weight(event)).or_else(|| past().next().filter(|_| is_quiet))?;
     if let (EventKind::Consensus { note }, Site::Control(id)) = (&event.kind, event.site)

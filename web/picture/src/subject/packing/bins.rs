@@ -6,7 +6,7 @@
 use super::model::{Model, SLACK, fits, job_colour};
 use crate::numbers::{percent, short};
 use crate::parts::{heading, inside, label, not_yet, small, width};
-use crate::subject::canvas::{ClickAction, item, touchable};
+use crate::subject::canvas::{ClickAction, button, item};
 use crate::text::Text;
 use switchyard::view::{Health, TaskView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -32,14 +32,14 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, area: Area) {
     // A small node needs room for its name too.
     let least = if room.width < 400.0 { 0.8 } else { 0.4 };
     let whole = room.width / shown.iter().map(|node| memory(node).max(least)).sum::<f64>().max(1.0);
-    let (gap, misfit, mut x) = ((0.14 * whole).min(28.0), model.misfit(), room.x);
+    let (gap, misfit, mut x) = ((0.14 * whole).min(28.0), model.blocked_task(), room.x);
     let mut bins = Vec::new();
     for node in shown {
         let (slot, height) = (whole * memory(node).max(least), room.height * node.capacity[0] / model.largest(0));
         let across = ((whole - gap) * memory(node)).min(slot - 4.0).max(4.0);
         let inner = Area::new(x + (slot - across) / 2.0, room.bottom() - height, across, height);
         let bin = Bin { model, node, area: inner };
-        touchable(pen, ClickAction::Worker(node.id), &node.name, |pen| {
+        button(pen, ClickAction::Worker(node.id), &node.name, |pen| {
             bin.draw_walls(pen);
             bin.draw_name(pen, Area::new(x, room.bottom() + 3.0, slot, area.bottom() - room.bottom() - 3.0));
         });
@@ -175,7 +175,7 @@ impl Bin<'_> {
         }
         let rest = [0, 1, 2].map(|resource| self.taken()[resource] - below[resource]);
         if rest[0] > SLACK && self.node.health != Health::Crashed {
-            pen.rect(self.place(below, rest), 0.0, Style::fill(Colour::Strong).thin(0.6));
+            pen.rect(self.place(below, rest), 0.0, Style::fill(Colour::Strong).fill_opacity(0.6));
         }
     }
 
@@ -185,7 +185,7 @@ impl Bin<'_> {
             pen.rect(
                 Area { x: 0.0, width: self.area.width, ..block }.inset(1.0, margin),
                 2.0,
-                Style::fill(colour).thin(0.2),
+                Style::fill(colour).fill_opacity(0.2),
             );
         }
         pen.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
@@ -195,13 +195,13 @@ impl Bin<'_> {
     }
 
     fn draw_held(&self, pen: &mut SvgBuilder, block: Area, colour: Colour, name: &str) {
-        pen.rect(block.inset(2.0, 2.0), 5.0, Style::fill(colour).thin(0.18).edge(colour, 2.0));
+        pen.rect(block.inset(2.0, 2.0), 5.0, Style::fill(colour).fill_opacity(0.18).edge(colour, 2.0));
         two_lines(pen, block, colour, [name, self.model.lang.translate(Text::PackingHeld)]);
     }
 
     fn draw_hatching(&self, pen: &mut SvgBuilder) -> Area {
         let free = Area { x: self.area.x, width: self.area.width, ..self.place(self.taken(), self.free()) };
-        pen.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::Strong, 1.0).pale(0.6));
+        pen.hatch(free.inset(1.0, 1.0), 9.0, Style::line(Colour::Strong, 1.0).opacity(0.6));
         free
     }
 
@@ -226,11 +226,11 @@ impl Bin<'_> {
         let block = Area::new(0.0, 0.0, right - whole.x, whole.bottom() - top);
         let lang = self.model.lang;
         item(pen, &format!("misfit-{}", task.id.0), (whole.x, top), |pen| {
-            touchable(pen, ClickAction::Task(task.id), &task.name, |pen| {
+            button(pen, ClickAction::Task(task.id), &task.name, |pen| {
                 pen.rect(
                     block.inset(1.0, 1.0),
                     4.0,
-                    Style::fill(Colour::BadWash).thin(0.8).edge(Colour::Bad, 2.0).dash("5 3"),
+                    Style::fill(Colour::BadWash).fill_opacity(0.8).edge(Colour::Bad, 2.0).dash("5 3"),
                 );
                 let texts =
                     [&lang.fill(Text::PackingMisfit, &[&task.name]), lang.translate(Text::PackingMisfitShort), "×"];
@@ -261,7 +261,7 @@ pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
     label(pen, (area.x, area.y + 12.0), kind, area.width, &title);
     pen.line([room.x, room.bottom() + 1.5, room.right() - 6.0, room.bottom() + 1.5], Style::line(Colour::Strong, 1.5));
     if queue.length == 0 {
-        pen.rect(Area { width: room.width - 6.0, ..room }.inset(0.5, 2.0), 6.0, not_yet().pale(0.5));
+        pen.rect(Area { width: room.width - 6.0, ..room }.inset(0.5, 2.0), 6.0, not_yet().opacity(0.5));
         return inside(pen, room, small(), &[model.lang.translate(Text::PackingNobody)]);
     }
     let columns = ((room.width / 70.0) as usize).clamp(1, 6);
@@ -281,7 +281,7 @@ pub fn draw_queue(pen: &mut SvgBuilder, model: &Model, area: Area) {
             pen.rect(
                 block.inset(1.0, (height / 8.0).min(1.5)),
                 3.0,
-                Style::fill(colour).thin(0.1).edge(colour, 1.5).dash("4 3"),
+                Style::fill(colour).fill_opacity(0.1).edge(colour, 1.5).dash("4 3"),
             );
             let needs = model.lang.fill(Text::PackingNeeds, &[&short(task.demand[0], 1)]);
             two_lines(pen, block, colour, [&task.name, &needs]);

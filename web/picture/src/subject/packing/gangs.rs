@@ -119,7 +119,7 @@ fn draw_tiles(pen: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area
         let (look, text) = match status {
             BatchStatus::Running | BatchStatus::Done if !gang.is_waiting => (Style::fill(colour), Colour::OnClass),
             _ if (place + 1) * gang.members <= gang.held * tiles => {
-                (Style::fill(colour).thin(0.18).edge(colour, 1.5), colour)
+                (Style::fill(colour).fill_opacity(0.18).edge(colour, 1.5), colour)
             }
             _ => (Style::line(colour, 1.2).dash("3 3"), colour),
         };

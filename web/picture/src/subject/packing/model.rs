@@ -113,7 +113,7 @@ impl<'a> Model<'a> {
     }
 
     /// The first in line, when it fits on no node.
-    pub fn misfit(&self) -> Option<&'a TaskView> {
+    pub fn blocked_task(&self) -> Option<&'a TaskView> {
         let first = self.frame.view.central.tasks.first()?;
         (!self.nodes.iter().any(|node| fits(first.demand, self.free(node)))).then_some(first)
     }

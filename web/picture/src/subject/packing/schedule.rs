@@ -161,7 +161,7 @@ fn draw_axes(pen: &mut SvgBuilder, model: &Model, scale: Scale, left: f64) {
     for node in workers {
         let (bottom, top) = (scale.y(below), scale.y(below + node.capacity[0]));
         below += node.capacity[0];
-        pen.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).pale(0.5));
+        pen.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).opacity(0.5));
         if workers.len() == 1 {
             pen.text(plot.x - 6.0, top + 8.0, small().end(), &short(below, 1));
             pen.text(plot.x - 6.0, bottom, small().end(), "0");
@@ -180,11 +180,11 @@ fn draw_piece(pen: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
     let (past, future) =
         (between(bar.start, bar.end.min(now).max(bar.start)), between(bar.start.max(now), bar.end.max(now)));
     if let Some(name) = &bar.reserved {
-        pen.rect(future, 3.0, Style::fill(bar.colour).thin(0.06).edge(bar.colour, 1.5).dash("5 3"));
+        pen.rect(future, 3.0, Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"));
         return super::bins::two_lines(pen, future, bar.colour, [name, model.lang.translate(Text::PackingReserved)]);
     }
     if bar.end > now {
-        pen.rect(future, 2.0, Style::fill(bar.colour).thin(0.25));
+        pen.rect(future, 2.0, Style::fill(bar.colour).fill_opacity(0.25));
     }
     pen.rect(past, 2.0, Style::fill(bar.colour));
     if bar.was_preempted {

@@ -17,7 +17,7 @@ fn at(key: &str, seconds: f64) -> Frame {
 }
 
 fn said(frame: &Frame) -> String {
-    (PICTURE.caption)(frame, Lang::En).said
+    (PICTURE.caption)(frame, Lang::En).text
 }
 
 #[test]

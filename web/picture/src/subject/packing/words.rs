@@ -15,16 +15,16 @@ use switchyard::view::{BatchQueueView, GangView, Summary, TaskView};
 use switchyard_diagram::svg::Font;
 
 /// A preemption is news for so many microseconds, within so many events.
-const NEWS: u64 = 10_000_000;
-const REACH: usize = 400;
+const CAPTION_MICROS: u64 = 10_000_000;
+const LOOK_BACK: usize = 400;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
     let told = stuck(&model).or_else(|| frame.view.over.then(|| result(&model)));
     told.or_else(|| holding(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
-        let said = reservation(&model).or_else(|| shares(&model)).or_else(|| misfit(&model));
-        StageCaption { said: said.unwrap_or_else(|| placement(&model)), more: state(&model) }
+        let said = reservation(&model).or_else(|| shares(&model)).or_else(|| blocked_task(&model));
+        StageCaption { text: said.unwrap_or_else(|| placement(&model)), more: state(&model) }
     })
 }
 
@@ -36,16 +36,17 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     });
     let bars = bars::of(&model);
     let rows = bars.rows.iter().take(12).map(|row| lang.fill(Text::PackingRow, &[bars.title, &row.name, &row.value]));
-    let waits = misfit(&model).into_iter().chain(reservation(&model)).chain(holding(&model).map(|story| story.said));
+    let waits =
+        blocked_task(&model).into_iter().chain(reservation(&model)).chain(holding(&model).map(|story| story.text));
     [state(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
 }
 
 /// A name that leaves room for its sentence.
-fn brief(name: &str) -> String {
+fn shortened(name: &str) -> String {
     Font::plain(10.0).cut(name, 90.0)
 }
 
-fn moment(at: Time) -> String {
+fn time_text(at: Time) -> String {
     if at.0 < 60 * SECOND { length(at.since(Time::ZERO)) } else { format!("{} s", short(at.as_secs_f64(), 1)) }
 }
 
@@ -61,7 +62,7 @@ fn holding_gangs<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
 
 fn holds(model: &Model, gang: &GangView) -> String {
     let [held, members] = [gang.holds().len(), gang.members()].map(|count| count.to_string());
-    model.lang.fill(Text::PackingHolding, &[&brief(&model.job_name(gang.job())), &held, &members])
+    model.lang.fill(Text::PackingHolding, &[&shortened(&model.job_name(gang.job())), &held, &members])
 }
 
 /// The core's search for what is stuck goes over all tasks, so it is asked only when nothing more may happen.
@@ -71,18 +72,18 @@ fn stuck(model: &Model) -> Option<StageCaption> {
     let unfinished = is_still.then(|| model.world.progress().unfinished)?.filter(|it| it.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
         let said = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
-        return view.over.then(|| StageCaption { said, more: unfinished_sentence(lang, &unfinished) });
+        return view.over.then(|| StageCaption { text: said, more: unfinished_sentence(lang, &unfinished) });
     }
     let mut jobs: Vec<_> = holding_gangs(model).map(GangView::job).collect();
     jobs.order_by(Ord::cmp);
-    let names: Vec<_> = jobs.iter().take(2).map(|job| brief(&model.job_name(*job))).collect();
+    let names: Vec<_> = jobs.iter().take(2).map(|job| shortened(&model.job_name(*job))).collect();
     let names =
         if jobs.len() > 2 { lang.fill(Text::PackingJobs, &[&jobs.len().to_string()]) } else { lang.list(&names) };
     let held = holding_gangs(model).map(|gang| gang.holds().len() as f64 * gang.demand()[0]).sum();
-    let values = [moment(unfinished.since), names, short(held, 1), short(model.capacity(0), 1)];
+    let values = [time_text(unfinished.since), names, short(held, 1), short(model.capacity(0), 1)];
     let more: Vec<_> = holding_gangs(model).take(3).map(|gang| holds(model, gang)).collect();
     Some(StageCaption {
-        said: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
+        text: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
         more: more.join(" "),
     })
 }
@@ -94,11 +95,12 @@ fn result(model: &Model) -> StageCaption {
     if model.topic == Topic::Teams {
         let starved = seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
         let more = lang.fill(Text::PackingWasted, &[&batch.preempted.to_string(), &seconds(batch.wasted)]);
-        return StageCaption { said: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]), more };
+        return StageCaption { text: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]), more };
     }
     let longest = batch.jobs.iter().reduce(|longest, job| if job.wait > longest.wait { job } else { longest });
-    let (name, wait) = longest.map_or_else(Default::default, |job| (brief(&model.named(&job.name)), seconds(job.wait)));
-    StageCaption { said: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), more: state(model) }
+    let (name, wait) =
+        longest.map_or_else(Default::default, |job| (shortened(&model.named(&job.name)), seconds(job.wait)));
+    StageCaption { text: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), more: state(model) }
 }
 
 fn result_of_tasks(model: &Model) -> StageCaption {
@@ -121,13 +123,13 @@ fn result_of_tasks(model: &Model) -> StageCaption {
     }
     more.extend((view.central.length > 0).then(|| state(model)));
     let said = lang.fill(Text::PackingResult, &[&all.tasks.to_string(), &seconds(all.wait.mean), &busy]);
-    StageCaption { said, more: more.join(" ") }
+    StageCaption { text: said, more: more.join(" ") }
 }
 
 fn holding(model: &Model) -> Option<StageCaption> {
     let said: Vec<_> = holding_gangs(model).take(2).map(|gang| holds(model, gang)).collect();
     (!said.is_empty())
-        .then(|| StageCaption { said: said.join(" "), more: model.lang.translate(Text::PackingHoldingWhy).to_owned() })
+        .then(|| StageCaption { text: said.join(" "), more: model.lang.translate(Text::PackingHoldingWhy).to_owned() })
 }
 
 fn preemption(model: &Model) -> Option<StageCaption> {
@@ -137,18 +139,24 @@ fn preemption(model: &Model) -> Option<StageCaption> {
             Some(headline(frame, lang, event))
         }
         EventKind::TaskPreempted { task, node, .. } if model.topic == Topic::Tenants => {
-            Some(lang.fill(Text::PackingTakenBack, &[&brief(&frame.task_name(*task)), &brief(&frame.node_name(*node))]))
+            Some(lang.fill(
+                Text::PackingTakenBack,
+                &[&shortened(&frame.task_name(*task)), &shortened(&frame.node_name(*node))],
+            ))
         }
         _ => None,
     };
-    let recent = trace.until(frame.view.next).rev().take(REACH);
-    let said = recent.take_while(|event| frame.view.now.since(event.at).0 <= NEWS).find_map(told)?;
-    Some(StageCaption { said, more: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]) })
+    let recent = trace.until(frame.view.next).rev().take(LOOK_BACK);
+    let said = recent.take_while(|event| frame.view.now.since(event.at).0 <= CAPTION_MICROS).find_map(told)?;
+    Some(StageCaption {
+        text: said,
+        more: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]),
+    })
 }
 
 fn reservation(model: &Model) -> Option<String> {
     let (lang, first) = (model.lang, model.reservations().into_iter().next()?);
-    let (name, start) = (brief(&first.name), moment(first.start));
+    let (name, start) = (shortened(&first.name), time_text(first.start));
     let is_late = |task: &TaskView| task.work.saturating_sub(task.remaining) > task.predicted;
     if first.start <= model.frame.view.now && model.running().any(|(_, task)| is_late(task)) {
         return Some(lang.fill(Text::PackingOverdue, &[&name]));
@@ -161,7 +169,7 @@ fn reservation(model: &Model) -> Option<String> {
                 .job_task(task.id)
                 .map(|task| task.place()[0])
                 .map_or_else(|| task.name.clone(), |job| model.job_name(job));
-            lang.fill(Text::PackingBackfilled, &[&brief(&passer), &name, &start])
+            lang.fill(Text::PackingBackfilled, &[&shortened(&passer), &name, &start])
         }
         None => lang.fill(Text::PackingReservation, &[&name, &processors(lang, first.processors), &start]),
     })
@@ -172,7 +180,7 @@ fn shares(model: &Model) -> Option<String> {
         return None;
     }
     let (lang, rows) = (model.lang, bars::of(model).rows);
-    let each = rows.iter().take(4).map(|row| format!("{} {}", brief(row.name.trim_start_matches("› ")), row.value));
+    let each = rows.iter().take(4).map(|row| format!("{} {}", shortened(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
     guarantee(model)
         .or_else(|| Some(lang.fill(text, &[&each.collect::<Vec<_>>().join(lang.translate(Text::ListComma))])))
@@ -189,22 +197,27 @@ fn guarantee(model: &Model) -> Option<String> {
         queues.iter().filter(|queue| queue.share > queue.guaranteed + SLACK).max_by_key(|queue| queue.depth);
     let (text, queue) =
         starving.map(|it| (Text::PackingStarves, it)).or(borrowing.map(|it| (Text::PackingBorrows, it)))?;
-    Some(model.lang.fill(text, &[&brief(&model.named(&queue.name)), &percent(queue.share), &percent(queue.guaranteed)]))
+    Some(
+        model
+            .lang
+            .fill(text, &[&shortened(&model.named(&queue.name)), &percent(queue.share), &percent(queue.guaranteed)]),
+    )
 }
 
-fn misfit(model: &Model) -> Option<String> {
-    let (lang, task) = (model.lang, model.misfit()?);
+fn blocked_task(model: &Model) -> Option<String> {
+    let (lang, task) = (model.lang, model.blocked_task()?);
     let mut needs = processors(lang, task.demand[0]);
     if task.demand[1] > 0.0 {
         needs = lang.fill(Text::PackingAmountBoth, &[&needs, &short(task.demand[1], 1)]);
     }
-    Some(lang.fill(Text::PackingFitsNowhere, &[&brief(&task.name), &needs]))
+    Some(lang.fill(Text::PackingFitsNowhere, &[&shortened(&task.name), &needs]))
 }
 
 fn placement(model: &Model) -> String {
     let Some((node, task)) = model.running().max_by_key(|(_, task)| (task.since, task.id)) else {
         return model.lang.fill(Text::PackingIdle, &[&short(model.capacity(0), 1)]);
     };
-    let values = [brief(&task.name), brief(&node.name), short(model.free(node)[0], 1), short(node.capacity[0], 1)];
+    let values =
+        [shortened(&task.name), shortened(&node.name), short(model.free(node)[0], 1), short(node.capacity[0], 1)];
     model.lang.fill(Text::PackingPlaced, &values.each_ref().map(String::as_str))
 }

@@ -12,7 +12,7 @@ use switchyard::trace::{Event, EventKind, MessageKind, Site};
 use switchyard::view::ControlView;
 
 /// How far back the trace is read: in events, and in values that were chosen.
-const REACH: usize = 12_000;
+const LOOK_BACK: usize = 12_000;
 const CHOICES: usize = 4;
 
 /// What is proposed.
@@ -22,7 +22,7 @@ pub enum Value {
     Lock(ReplicaId),
     /// Commands of this holder of the lock.
     Commands(ReplicaId),
-    /// The value of a ballot beyond [`REACH`].
+    /// The value of a ballot beyond [`LOOK_BACK`].
     Unknown,
 }
 
@@ -79,7 +79,7 @@ pub struct Decree {
     pub attempts: Vec<Attempt>,
     pub news: Option<LastEvent>,
     pub majority: usize,
-    /// True when earlier ballots of the latest decree may be beyond [`REACH`].
+    /// True when earlier ballots of the latest decree may be beyond [`LOOK_BACK`].
     pub is_cut: bool,
     latest: usize,
     /// For each node the first decree whose value it does not know.
@@ -95,7 +95,7 @@ impl Decree {
             choices += usize::from(matches!(why(event), Some(Why::Chosen { .. })));
             choices < CHOICES
         };
-        let count = trace.until(frame.view.next).rev().take(REACH).take_while(is_near).count();
+        let count = trace.until(frame.view.next).rev().take(LOOK_BACK).take_while(is_near).count();
         let mut decree = Self { majority: frame.view.control.len() / 2 + 1, ..Self::default() };
         let mut wanted = None;
         for event in trace.since(Seq(frame.view.next.0 - count as u64)).take(count) {
@@ -104,7 +104,7 @@ impl Decree {
                 wanted = Some(decree);
             }
         }
-        decree.is_cut = count == REACH && decree.latest == 0;
+        decree.is_cut = count == LOOK_BACK && decree.latest == 0;
         decree
     }
 

@@ -4,7 +4,7 @@ use super::decree::{Attempt, Decree};
 use super::nodes::{FIELDS, colour};
 use super::words;
 use crate::parts::{GAP, card, heading, inside, label, not_yet, small, width};
-use crate::subject::canvas::{item, touchable};
+use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -30,7 +30,8 @@ pub fn verdict(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Are
     let (colour, [text, note]) = words::verdict(canvas.frame, canvas.lang, decree);
     let own = Area { x: 0.0, y: 0.0, ..area };
     item(pen, "verdict", (area.x, area.y), |pen| {
-        let look = if colour == Colour::Text { not_yet() } else { Style::fill(colour).thin(0.12).edge(colour, 1.5) };
+        let look =
+            if colour == Colour::Text { not_yet() } else { Style::fill(colour).fill_opacity(0.12).edge(colour, 1.5) };
         pen.rect(own.inset(1.0, 1.0), 8.0, look);
         let has_note = own.height > 40.0;
         let (top, below) =
@@ -71,7 +72,7 @@ fn rungs(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
         pen.line([row.x, row.y, row.right(), row.y], Style::line(Colour::Line, 1.0));
         let Some(attempt) = ballots.next() else { continue };
         let said = words::rung(canvas.frame, canvas.lang, decree, attempt);
-        touchable(pen, ClickAction::Seek(attempt.at), &said, |pen| {
+        button(pen, ClickAction::Seek(attempt.at), &said, |pen| {
             let draw = |pen: &mut SvgBuilder| rung(pen, canvas, decree, attempt, Area { x: 0.0, y: 0.0, ..row });
             item(pen, &format!("ballot-{}", attempt.seq.0), (row.x, row.y), draw);
         });
@@ -81,7 +82,7 @@ fn rungs(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
 fn rung(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt: &Attempt, row: Area) {
     let (colour, nodes) = (colour(attempt.proposer), &canvas.frame.view.control);
     let is_chosen = attempt.chosen_at.is_some();
-    pen.rect(row.inset(0.0, 2.0), 6.0, Style::fill(Colour::Good).thin(if is_chosen { 0.12 } else { 0.0 }));
+    pen.rect(row.inset(0.0, 2.0), 6.0, Style::fill(Colour::Good).fill_opacity(if is_chosen { 0.12 } else { 0.0 }));
     let badge = Area::new(2.0, row.height / 2.0 - 15.0, BADGE - 10.0, 30.0);
     pen.rect(badge, 15.0, Style::fill(colour));
     inside(pen, badge, TextStyle::new(14.0, Colour::OnTerm).bold(), &[&attempt.ballot.to_string()]);

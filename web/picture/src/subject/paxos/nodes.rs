@@ -4,7 +4,7 @@ use super::decree::{Attempt, Decree};
 use super::words;
 use crate::numbers::length;
 use crate::parts::{heading, inside, label, name, not_yet, small, width};
-use crate::subject::canvas::{item, touchable};
+use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::consensus::Role;
@@ -61,7 +61,7 @@ pub fn acceptor(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &C
                 inside(pen, field, small(), &[canvas.translate(Text::PaxosNothing), "–"]);
                 continue;
             };
-            pen.rect(field, 5.0, Style::fill(colour(ballot.owner())).pale(if is_down { 0.6 } else { 1.0 }));
+            pen.rect(field, 5.0, Style::fill(colour(ballot.owner())).opacity(if is_down { 0.6 } else { 1.0 }));
             let short = ballot.to_string();
             let long =
                 if phase == 0 { short.clone() } else { words::proposal(canvas.frame, canvas.lang, decree, ballot) };
@@ -70,7 +70,7 @@ pub fn acceptor(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, node: &C
             inside(pen, field, TextStyle::new(size, Colour::OnTerm).bold(), &[&long, &bare, &short]);
         }
     };
-    touchable(pen, ClickAction::Replica(node.id), &canvas.fill(Text::PaxosAcceptor, &[&node.name]), |pen| {
+    button(pen, ClickAction::Replica(node.id), &canvas.fill(Text::PaxosAcceptor, &[&node.name]), |pen| {
         item(pen, &format!("acceptor-{}", node.id.0), (card.x, card.y), draw);
     });
 }
@@ -121,9 +121,9 @@ pub fn proposer(pen: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, attempt:
         x,
         y,
         radius + 0.1 * radius + 1.0,
-        Style::fill(Colour::Panel).edge(colour, 1.0 + radius / 20.0).pale(strength),
+        Style::fill(Colour::Panel).edge(colour, 1.0 + radius / 20.0).opacity(strength),
     );
-    pen.circle(x, y, radius - 1.0, Style::fill(colour).pale(strength));
+    pen.circle(x, y, radius - 1.0, Style::fill(colour).opacity(strength));
     let size = (0.62 * radius).min(radius * 1.7 * 12.0 / width(small().bold(), &ballot)).max(11.0).floor();
     let lower = if radius > 36.0 { 0.2 * radius } else { 0.0 };
     inside(

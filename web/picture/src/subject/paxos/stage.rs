@@ -131,9 +131,9 @@ fn links(pen: &mut SvgBuilder, canvas: &Canvas, seat: &Seat, proposer: ReplicaId
     for (node, end) in view.control.iter().zip(&seat.ends) {
         let (here, there) = (Site::Control(proposer), Site::Control(node.id));
         let look = match () {
-            () if node.id == proposer => Style::line(colour(proposer), 2.0).dash("1 5").pale(0.7),
+            () if node.id == proposer => Style::line(colour(proposer), 2.0).dash("1 5").opacity(0.7),
             () if view.cuts.contains(&(here, there)) => Style::line(Colour::Bad, 1.5).dash("8 8"),
-            () => Style::line(Colour::Link, 1.0).pale(0.3),
+            () => Style::line(Colour::Link, 1.0).opacity(0.3),
         };
         pen.line([seat.port.0, seat.port.1, end.0, end.1], look);
     }

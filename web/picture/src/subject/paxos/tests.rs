@@ -25,7 +25,7 @@ const ALONE: &str = "version: 1\nuntil: 1s\ncontrol: {paxos: {nodes: 1}}\nnodes:
 
 fn said(player: &mut Player, at: Time) -> String {
     player.seek(at);
-    (PICTURE.caption)(&player.frame(), Lang::En).said
+    (PICTURE.caption)(&player.frame(), Lang::En).text
 }
 
 /// The number of ballots of a run, and whether it ends with a chosen value.

@@ -13,7 +13,10 @@ use switchyard_diagram::svg::Colour;
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let decree = Decree::of(frame);
     if let Some(said) = violation(frame, lang, &decree) {
-        return StageCaption { said, more: vocabulary::mistake(&frame.view, lang).unwrap_or_default().to_owned() };
+        return StageCaption {
+            text: said,
+            more: vocabulary::mistake(&frame.view, lang).unwrap_or_default().to_owned(),
+        };
     }
     let count = decree.ballots().count().to_string() + if decree.is_cut { "+" } else { "" };
     let since_start = |at: Time| length(at.since(Time::ZERO));
@@ -29,7 +32,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         }
         (_, Some(said)) if frame.view.over => said,
         _ if frame.view.over => lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count]),
-        _ => news(frame, lang, &decree).unwrap_or_else(|| lang.translate(Text::PaxosSaysIdle).to_owned()),
+        _ => event_caption(frame, lang, &decree).unwrap_or_else(|| lang.translate(Text::PaxosSaysIdle).to_owned()),
     };
     let (all, outbid) =
         (frame.view.control.len().to_string(), decree.ballots().filter(|it| it.outbid_by.is_some()).count());
@@ -43,7 +46,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
         _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &all]),
     };
-    StageCaption { said, more }
+    StageCaption { text: said, more }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
@@ -68,7 +71,7 @@ fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     Some(lang.fill(Text::PaxosSaysBroken, &[&name]))
 }
 
-fn news(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
+fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     let about = |place: usize| {
         let attempt = &decree.attempts[place];
         (attempt, frame.replica_name(attempt.proposer), attempt.ballot.to_string(), value(frame, lang, attempt.value))

@@ -56,7 +56,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
 /// The rows, in an area that has so many slots: names before the axis, figures behind it.
 fn table(pen: &mut SvgBuilder, model: &Model, rows: &[Row], (area, slots): (Area, usize), scale: Scale) {
     let (strip, now) = (scale.area, scale.x(model.past.now));
-    pen.line([now, area.y, now, area.bottom()], Style::line(Colour::Accent, 1.5).pale(0.6));
+    pen.line([now, area.y, now, area.bottom()], Style::line(Colour::Accent, 1.5).opacity(0.6));
 
     let most = rows.iter().map(|row| row.value.max(row.mark.unwrap_or(0.0))).fold(1e-9, f64::max);
     for (place, row) in rows.iter().enumerate() {
@@ -147,7 +147,7 @@ fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale) {
     let (strip, past, mut bars) = (scale.area, &model.past, Bars::default());
     let runs = || past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
     let lanes = runs().map(|bar| usize::from(bar.lane) + 1).max().unwrap_or(1).min(8);
-    pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, not_yet().pale(0.5));
+    pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, not_yet().opacity(0.5));
     let mut times = Vec::new();
     for bar in runs().filter(|bar| usize::from(bar.lane) < lanes) {
         let Some(area) = past.area(scale, bar, strip.cell(bar.lane.into(), [1, lanes], 1.0)) else { continue };
@@ -253,7 +253,7 @@ fn row_metric(pen: &mut SvgBuilder, row: &Row, colour: Colour, wide: f64, most: 
     label(pen, (8.0, 4.0), TextStyle::new(12.0, Colour::Text), wide - 6.0, &row.text);
     if wide >= 200.0 {
         let length = |value: f64| (wide - text - 8.0) * value / most;
-        pen.rect([text + 8.0, -4.0, length(row.value), 8.0], 2.0, Style::fill(colour).thin(0.55));
+        pen.rect([text + 8.0, -4.0, length(row.value), 8.0], 2.0, Style::fill(colour).fill_opacity(0.55));
         if let Some(mark) = row.mark {
             pen.rect([text + 8.0, -6.0, length(mark), 12.0], 2.0, Style::line(Colour::Text, 1.0).dash("3 2"));
         }

@@ -4,8 +4,8 @@ use super::model::{Entry, Model, NODE};
 use super::order::{param, slice_of_level};
 use crate::chart::bars::caption_bar;
 use crate::parts::{arrow, heading, inside, label, name, not_yet, pill, small, width};
-use crate::subject::canvas::{Canvas, ClickAction, item, touchable};
-use crate::subject::lanes::{brief, time};
+use crate::subject::canvas::{Canvas, ClickAction, button, item};
+use crate::subject::lanes::{shortened, time};
 use crate::text::Text;
 use switchyard::clock::Duration;
 use switchyard::policy::{Measure, Value};
@@ -205,8 +205,8 @@ fn block(pen: &mut SvgBuilder, model: &Model, task: &TaskView, [wide, high]: [f6
     let (done, left) = (task.work.saturating_sub(task.remaining), time(task.remaining));
     let (pale, solid) = whole.split_left(wide * done.0 as f64 / task.work.0.max(1) as f64, 0.0);
     let told = model.lang.fill(Text::QueueLeft, &[&task.name, &left]);
-    touchable(pen, ClickAction::Task(task.id), &told, |pen| {
-        pen.rect(whole, 5.0, Style::fill(colour).thin(0.22));
+    button(pen, ClickAction::Task(task.id), &told, |pen| {
+        pen.rect(whole, 5.0, Style::fill(colour).fill_opacity(0.22));
         pen.rect(solid, 5.0, Style::fill(colour));
         let (kind, both) = (TextStyle::new(12.0, Colour::Text), format!("{} · {left}", task.name));
         if solid.width >= width(name(), &task.name) + 4.0 || solid.width > pale.width {
@@ -309,5 +309,5 @@ fn return_path(pen: &mut SvgBuilder, model: &Model, cpu: Area, queue: Area) {
     pen.head((to, y), (to, queue.bottom() + 1.0), colour);
     let text = if model.order.measure == Measure::Level { Text::QueueBackOnLevel } else { Text::QueueBack };
     let level = (model.order.level(entry.key) + 1).to_string();
-    pill(pen, ((from + to) / 2.0, y), colour, &model.lang.fill(text, &[&brief(&entry.task.name), &level]));
+    pill(pen, ((from + to) / 2.0, y), colour, &model.lang.fill(text, &[&shortened(&entry.task.name), &level]));
 }

@@ -3,7 +3,7 @@
 use super::model::{Entry, Model};
 use super::score::{figure, rows};
 use crate::frame::Frame;
-use crate::subject::lanes::{brief, ending, latest, time};
+use crate::subject::lanes::{ending, latest, shortened, time};
 use crate::text::{Lang, Text};
 use crate::wording::headline;
 use crate::wording::story::StageCaption;
@@ -32,14 +32,14 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             lang.fill(text, &[&names(&model, all), lang.translate(model.order.rule), &model.length.to_string()])
         }
     };
-    StageCaption { said, more }
+    StageCaption { text: said, more }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::of(frame, lang);
     let queue = lang.fill(Text::QueueInOrder, &[&names(&model, &model.waiting)]);
     let io = lang.fill(Text::QueueInIo, &[&names(&model, &model.blocked)]);
-    let StageCaption { said, more } = caption(frame, lang);
+    let StageCaption { text: said, more } = caption(frame, lang);
     let mut sentences =
         vec![lang.fill(Text::QueueReady, &[lang.translate(model.order.rule)]) + lang.translate(Text::FullStop)];
     sentences.extend([said, more]);
@@ -66,7 +66,7 @@ fn rank(kind: &EventKind) -> u8 {
 
 fn describe_event(model: &Model, event: &Event) -> String {
     let (frame, lang) = (model.frame, model.lang);
-    let name = |task: TaskId| brief(&frame.task_name(task));
+    let name = |task: TaskId| shortened(&frame.task_name(task));
     let waited = |task| time(frame.session().world().time_waited(task).unwrap_or_default());
     match event.kind {
         EventKind::QueueBoosted => lang.translate(Text::QueueBoost).to_owned(),
@@ -110,7 +110,7 @@ fn result(model: &Model) -> String {
 
 fn row_metrics(model: &Model) -> String {
     let (title, rows) = rows(model);
-    let each: Vec<_> = rows.iter().map(|row| format!("{} {}", brief(&row.name), row.text)).collect();
+    let each: Vec<_> = rows.iter().map(|row| format!("{} {}", shortened(&row.name), row.text)).collect();
     if each.len() < 2 {
         return String::new();
     }
@@ -120,7 +120,7 @@ fn row_metrics(model: &Model) -> String {
 }
 
 fn names(model: &Model, entries: &[Entry]) -> String {
-    let mut names: Vec<_> = entries.iter().take(NAMED).map(|entry| brief(&entry.task.name)).collect();
+    let mut names: Vec<_> = entries.iter().take(NAMED).map(|entry| shortened(&entry.task.name)).collect();
     names.extend((entries.len() > NAMED).then(|| "…".to_owned()));
     names.join(model.lang.translate(Text::ListComma))
 }

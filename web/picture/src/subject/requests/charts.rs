@@ -79,7 +79,7 @@ fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         [0, 1, 3].map(|line| steps(&trend.lines[line], trend.width, least, 1.0 / trend.width.as_secs_f64()));
     let top = top(asked.iter().chain(&sent).chain(&answered));
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
-    let fill = Some(Style::fill(Colour::Good).thin(0.14));
+    let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
     let lines = [
         line(Text::Requests, asked, Style::line(Colour::Soft, 1.0).dash("3 3")),
         line(Text::Attempts, sent, Style::line(Colour::Class1, 1.3)),
@@ -111,7 +111,7 @@ fn faults(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
         pen.rect(
             [from, scale.area.y, (to - from).max(1.5), scale.area.height],
             0.0,
-            Style::fill(Colour::Bad).thin(0.13),
+            Style::fill(Colour::Bad).fill_opacity(0.13),
         );
         let name = fault.node.map(|node| frame.node_name(node)).unwrap_or_default();
         let text = format!("{name} {}", canvas.translate(fault.kind));

@@ -175,7 +175,7 @@ impl<'a> Pipe<'a> {
         for x in places.take_while(|x| x + half < to).filter(|x| *x > from && half > 2.0) {
             let _ = write!(path, "M{0} {1}l{2} {2}l-{2} {2}", number(x), number(y - half), number(half));
         }
-        pen.path(&path, Style::line(Colour::OnClass, 2.0).pale(0.55));
+        pen.path(&path, Style::line(Colour::OnClass, 2.0).opacity(0.55));
     }
 
     /// An arrow downwards for what guards and admission refuse and what the server drops.
@@ -229,7 +229,7 @@ impl<'a> Pipe<'a> {
         let [a, b, top, low] = [left, right, self.foot.y, y - 14.0].map(number);
         let way = format!("M{b} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{a} {low}V{top}", number(left + 14.0));
         let look = if thick > 0.0 {
-            Style::line(Colour::Class1, thick).pale(0.3)
+            Style::line(Colour::Class1, thick).opacity(0.3)
         } else {
             Style::line(Colour::Class1, 1.0).dash("4 4")
         };
@@ -248,7 +248,7 @@ impl<'a> Pipe<'a> {
         let is_double = area.height > 30.0 && !fails.is_empty();
         let base = y + if is_double { -4.0 } else { 4.0 };
         let ground = Area::around((middle, base - 4.0), width(kind, text).min(room) + 10.0, 16.0);
-        pen.rect(ground, 4.0, Style::fill(Colour::Stage).thin(if thick < 8.0 { 1.0 } else { 0.0 }));
+        pen.rect(ground, 4.0, Style::fill(Colour::Stage).fill_opacity(if thick < 8.0 { 1.0 } else { 0.0 }));
         label(pen, (middle, base), kind, room, text);
         label(pen, (middle, y + 15.0), bad.middle(), room, if is_double { fails } else { "" });
         let columns = ((ground.x - area.x - 24.0) / 9.0) as usize;

@@ -2,7 +2,7 @@
 
 use super::model::{Layer, per_second};
 use crate::parts::{heading, inside, label, name, small, width};
-use crate::subject::canvas::{item, touchable};
+use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::fmt::Write as _;
@@ -71,8 +71,11 @@ pub fn queue(pen: &mut SvgBuilder, layer: &Layer, area: Area) {
             let _ = write!(slashes, "M{x} {y}m0 {length}l{length} -{length}");
         }
     }
-    let looks =
-        layer.streams.iter().map(|stream| Style::fill(stream.colour)).chain([Style::fill(Colour::Strong).thin(0.4)]);
+    let looks = layer
+        .streams
+        .iter()
+        .map(|stream| Style::fill(stream.colour))
+        .chain([Style::fill(Colour::Strong).fill_opacity(0.4)]);
     paths.iter().zip(looks).for_each(|(path, look)| pen.path(path, look));
     pen.path(&slashes, Style::line(Colour::Strong, 1.0));
 }
@@ -82,7 +85,7 @@ pub fn queue_words(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: A
     let (abandoned, mut y) = (layer.abandoned(), area.bottom() - 4.0);
     if area.height >= 36.0 {
         let (swatch, count) = (Area::new(area.x, y - 10.0, 11.0, 11.0), abandoned.to_string());
-        pen.rect(swatch, 0.0, Style::fill(Colour::Strong).thin(0.4));
+        pen.rect(swatch, 0.0, Style::fill(Colour::Strong).fill_opacity(0.4));
         pen.line([swatch.x, swatch.bottom(), swatch.right(), swatch.y], Style::line(Colour::Strong, 1.0));
         let [long, short] = [Text::RequestsAbandonedLong, Text::RequestsAbandoned].map(|it| canvas.fill(it, &[&count]));
         let text = if width(small(), &long) <= area.width - 16.0 { long } else { short };
@@ -127,7 +130,7 @@ pub fn servers(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area)
     let is_first = |worker: &&WorkerView| shown == count || fault_label(worker).is_some();
     for (place, worker) in all().filter(is_first).chain(all().filter(|it| !is_first(it))).take(shown).enumerate() {
         let tile = area.cell(place, [columns, rows], 2.0);
-        touchable(pen, ClickAction::Worker(worker.id), &worker.name, |pen| server(pen, canvas, layer, worker, tile));
+        button(pen, ClickAction::Worker(worker.id), &worker.name, |pen| server(pen, canvas, layer, worker, tile));
     }
     if shown < count {
         let tile = area.cell(shown, [columns, rows], 2.0);

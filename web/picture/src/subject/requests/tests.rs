@@ -105,7 +105,7 @@ fn the_breaker_is_told_as_it_is() {
     for millis in (1..15).rev().map(|second| second * 1_000) {
         let frame = at(&mut player, millis);
         let is_open = frame.view.metrics.clients().unwrap().each[0].circuit == Some(Circuit::Open);
-        assert_eq!((PICTURE.caption)(&frame, Lang::En).said.contains("breaker is open"), is_open);
+        assert_eq!((PICTURE.caption)(&frame, Lang::En).text.contains("breaker is open"), is_open);
         assert_eq!(texts(&frame, "gauge-0-1").contains("open for"), is_open);
         open += usize::from(is_open);
     }
@@ -133,7 +133,7 @@ fn a_budget_that_refuses_is_empty() {
 
 #[test]
 fn a_fault_beyond_the_reach_is_remembered() {
-    let said = (PICTURE.caption)(&at(&mut player("metastable"), 20_000), Lang::En).said;
+    let said = (PICTURE.caption)(&at(&mut player("metastable"), 20_000), Lang::En).text;
     assert!(said.starts_with("The fault ended 14 s ago, yet goodput is 0 /s"), "{said}");
 }
 

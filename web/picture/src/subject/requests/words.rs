@@ -15,7 +15,7 @@ use switchyard::view::ClientFigures;
 use switchyard_diagram::svg::Font;
 
 /// A name that leaves room for the rest of a sentence.
-pub fn brief(name: &str) -> String {
+pub fn shortened(name: &str) -> String {
     Font::plain(1.0).cut(name, 20.0).chars().take(40).collect()
 }
 
@@ -32,7 +32,7 @@ struct CaptionContext<'a> {
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::of(frame, lang);
     let (Some(layer), Some(figures)) = (model.layers.first(), frame.view.metrics.clients()) else {
-        return StageCaption { said: lang.translate(Text::RequestsNoneYet).to_owned(), more: String::new() };
+        return StageCaption { text: lang.translate(Text::RequestsNoneYet).to_owned(), more: String::new() };
     };
     let teller = CaptionContext { frame, lang, model: &model, layer, figures };
     if frame.view.over {
@@ -73,14 +73,14 @@ impl CaptionContext<'_> {
                 &[&self.lang.translate(failure_texts(most_frequent.reason)[0]), &most_frequent.requests, &more],
             );
         }
-        StageCaption { said, more: unfinished.map_or(more, |it| unfinished_sentence(self.lang, &it)) }
+        StageCaption { text: said, more: unfinished.map_or(more, |it| unfinished_sentence(self.lang, &it)) }
     }
 
     fn alarm(&self) -> Option<StageCaption> {
         let alarms = &self.frame.view.metrics.resilience.as_ref()?.alarms;
         let alarm = alarms.iter().rfind(|alarm| alarm.firing)?;
-        let said = self.fill(Text::RequestsSayAlarm, &[&brief(&alarm.name), &short(alarm.value?, 1)]);
-        Some(StageCaption { said, more: self.fault().map_or_else(|| self.goodput(), |fault| fault.said) })
+        let said = self.fill(Text::RequestsSayAlarm, &[&shortened(&alarm.name), &short(alarm.value?, 1)]);
+        Some(StageCaption { text: said, more: self.fault().map_or_else(|| self.goodput(), |fault| fault.text) })
     }
 
     fn breaker(&self) -> Option<StageCaption> {
@@ -93,15 +93,16 @@ impl CaptionContext<'_> {
             _ => self.fill(Text::RequestsSayHalfOpen, &[&short(part, 0), &short(whole, 0)]),
         };
         let healthy = || self.fill(Text::RequestsSayRests, &[&layer.queue.len()]);
-        Some(StageCaption { said, more: self.fault().map_or_else(healthy, |fault| fault.said) })
+        Some(StageCaption { text: said, more: self.fault().map_or_else(healthy, |fault| fault.text) })
     }
 
     fn multiplied(&self) -> Option<StageCaption> {
         let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
-        let values: [&dyn ToString; 3] = [&per_second(self.layer.asked), &per_second(last.sent()), &brief(&last.name)];
+        let values: [&dyn ToString; 3] =
+            [&per_second(self.layer.asked), &per_second(last.sent()), &shortened(&last.name)];
         let more = self.fill(Text::RequestsSayEachLayer, &[&last.attempts_max]);
         (last.sent() > 1.5 * self.layer.asked)
-            .then(|| StageCaption { said: self.fill(Text::RequestsSayMultiplied, &values), more })
+            .then(|| StageCaption { text: self.fill(Text::RequestsSayMultiplied, &values), more })
     }
 
     /// Refusals of guards and admission, and drops by their rules or by deadlines.
@@ -120,13 +121,13 @@ impl CaptionContext<'_> {
                 self.fill(Text::RequestsSayClosed, &[&lost, &length(self.model.window)])
             }
             2 if reason == Failure::Shed => {
-                self.fill(Text::RequestsSayDropped, &[&brief(&layer.gauges[2].title), &lost])
+                self.fill(Text::RequestsSayDropped, &[&shortened(&layer.gauges[2].title), &lost])
             }
-            2 => self.fill(Text::RequestsSayDropped, &[&brief(&self.server(layer)), &lost]),
-            _ => self.fill(Text::RequestsSayRefused, &[&brief(&layer.gauges[place + 1].title), &lost, &all]),
+            2 => self.fill(Text::RequestsSayDropped, &[&shortened(&self.server(layer)), &lost]),
+            _ => self.fill(Text::RequestsSayRefused, &[&shortened(&layer.gauges[place + 1].title), &lost, &all]),
         };
         let more = self.fill(Text::RequestsSayWhy, &[&self.lang.translate(failure_texts(reason)[1]), &self.goodput()]);
-        Some(StageCaption { said, more: if reason == Failure::BreakerOpen { self.goodput() } else { more } })
+        Some(StageCaption { text: said, more: if reason == Failure::BreakerOpen { self.goodput() } else { more } })
     }
 
     /// What a layer's workers are called.
@@ -141,12 +142,12 @@ impl CaptionContext<'_> {
     fn fault(&self) -> Option<StageCaption> {
         let (worker, state) = self.frame.view.workers.iter().find_map(|it| Some((it, fault_label(it)?)))?;
         let layer = self.model.layers.iter().find(|layer| layer.nodes.contains(&worker.id))?;
-        let (name, state) = (brief(&worker.name), self.lang.translate(state));
+        let (name, state) = (shortened(&worker.name), self.lang.translate(state));
         let said = match layer.backing_off {
             0 => self.fill(Text::RequestsSayFault, &[&name, &state, &layer.queue.len()]),
             count => self.fill(Text::RequestsSayFaultBackoff, &[&name, &state, &count]),
         };
-        (state != self.lang.translate(Text::Removed)).then(|| StageCaption { said, more: self.goodput() })
+        (state != self.lang.translate(Text::Removed)).then(|| StageCaption { text: said, more: self.goodput() })
     }
 
     /// Work for clients that have left.
@@ -162,7 +163,10 @@ impl CaptionContext<'_> {
             None => self.fill(Text::RequestsSayAbandoned, &[&layer.abandoned(), &layer.queue.len()]),
         };
         let rates = [layer.sent(), layer.retried, layer.served, layer.wasted].map(per_second);
-        Some(StageCaption { said, more: self.lang.fill(Text::RequestsSayLoad, &rates.each_ref().map(String::as_str)) })
+        Some(StageCaption {
+            text: said,
+            more: self.lang.fill(Text::RequestsSayLoad, &rates.each_ref().map(String::as_str)),
+        })
     }
 
     fn retries(&self) -> Option<StageCaption> {
@@ -173,7 +177,7 @@ impl CaptionContext<'_> {
             (Some(delay), _) => self.fill(Text::RequestsSayHedged, &[&length(delay), &rate]),
             (None, _) => self.fill(Text::RequestsSayRetried, &[&rate, &per_second(layer.sent())]),
         };
-        Some(StageCaption { said, more: self.goodput() })
+        Some(StageCaption { text: said, more: self.goodput() })
     }
 
     fn rates(&self) -> StageCaption {
@@ -195,7 +199,7 @@ impl CaptionContext<'_> {
                 None => self.fill(Text::RequestsSaySoFar, &[&figures.answered, &figures.failed]),
             },
         };
-        StageCaption { said, more }
+        StageCaption { text: said, more }
     }
 }
 

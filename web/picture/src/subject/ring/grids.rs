@@ -68,7 +68,7 @@ fn tiles(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, last: Option<&R
         let tile = area.inset(2.0, 2.0).cell(place, [columns, count.div_ceil(columns)], area.width / 60.0);
         let is_last = last.is_some_and(|last| last.number == draw_item.number);
         let look = Style::fill(if draw_item.state == State::Lost { Colour::Bad } else { colour(draw_item.to) });
-        let look = look.thin(if draw_item.state == State::Missing {
+        let look = look.fill_opacity(if draw_item.state == State::Missing {
             0.04
         } else if is_last {
             0.35

@@ -5,7 +5,7 @@ use super::owners::{MOVED, Owners, colour};
 use crate::parts::{heading, inside, name, small};
 use crate::subject::balance::charts::titled;
 use crate::subject::balance::columns::{absence, chosen, worker_label};
-use crate::subject::canvas::{item, touchable};
+use crate::subject::canvas::{button, item};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::ids::NodeId;
@@ -34,7 +34,7 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let (grid, mut dots) = (Grid::new(field(0).inset(0.0, field(0).height * 0.08), longest, 26.0), Dots::default());
     for (place, worker) in workers.iter().enumerate() {
         if changed.contains(&worker.id) {
-            pen.rect(row(place).inset(-4.0, 0.5), 6.0, Style::fill(MOVED).thin(0.1));
+            pen.rect(row(place).inset(-4.0, 0.5), 6.0, Style::fill(MOVED).fill_opacity(0.1));
         }
         let (own, node) = (|| touched(worker.id).filter(|draw_item| draw_item.to == worker.id), worker.id);
         let kept = own().filter(|draw_item| !draw_item.has_moved());
@@ -75,7 +75,7 @@ fn ends(
 ) {
     let ([before, after], absent) = (owners.counts(worker.id), absence(canvas.frame, worker));
     item(pen, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |pen| {
-        touchable(pen, ClickAction::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |pen| {
+        button(pen, ClickAction::Worker(worker.id), &worker_label(canvas.frame, canvas.lang, worker), |pen| {
             let has_state = absent.is_some() && row.height >= 38.0;
             let spot =
                 Area::around((left / 2.0, if has_state { -6.0 } else { 0.0 }), left, (row.height - 1.5).min(22.0));
@@ -114,7 +114,7 @@ fn flows(
         let share =
             if from == to { 0.0 } else { owners.share(|draw_item| (draw_item.from, draw_item.to) == (from, to)) };
         if let Some(bow) = bow(from, to).filter(|_| share > 0.0) {
-            pen.curve(bow, Style::line(MOVED, (0.6 + share * 30.0).min(4.0)).pale(0.6));
+            pen.curve(bow, Style::line(MOVED, (0.6 + share * 30.0).min(4.0)).opacity(0.6));
             pen.head(bow[2], (area.x, bow[3].1), MOVED);
         }
     }

@@ -61,7 +61,7 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
         let moved = drawn.texts.iter().filter(|text| text.0.starts_with("B → ")).count();
         let caption = (PICTURE.caption)(&player.frame(), Lang::En);
         assert_eq!(
-            (moved, caption.said.starts_with("B left: 33 %")),
+            (moved, caption.text.starts_with("B left: 33 %")),
             if seconds > 30 { (4, true) } else { (0, false) }
         );
     }
@@ -100,7 +100,7 @@ fn every_kind_of_knob_changes_the_result() {
         let [own, first] = [knob.chosen, 0].map(|place| {
             let mut player = Player::new(knob.choices[place].applied(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
-            (PICTURE.caption)(&player.frame(), Lang::En).said
+            (PICTURE.caption)(&player.frame(), Lang::En).text
         });
         assert_ne!(own, first, "{key}");
     }

@@ -136,7 +136,7 @@ fn close_up(pen: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, draw_item: &
     for place in (0..count).rev() {
         let node = points[(next + points.len() - 1 + place) % points.len()].1;
         let x = area.x + each * (place as f64 + 0.5);
-        pen.line([(x - each).max(area.x), y, x, y], Style::line(colour(node), 8.0).pale(0.5));
+        pen.line([(x - each).max(area.x), y, x, y], Style::line(colour(node), 8.0).opacity(0.5));
         let spot = Area::around((x, y), each.min(64.0) * 0.8, 22.0);
         pen.rect(
             spot,

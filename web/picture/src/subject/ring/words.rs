@@ -5,7 +5,7 @@ use crate::frame::Frame;
 use crate::numbers::percent;
 use crate::subject::balance;
 use crate::subject::balance::recent::Recent;
-use crate::subject::balance::words::{brief, latency, left_over};
+use crate::subject::balance::words::{latency, left_over, shortened};
 use crate::text::{Lang, Text};
 use crate::wording::filled;
 use crate::wording::story::StageCaption;
@@ -36,13 +36,13 @@ pub fn figure(frame: &Frame, lang: Lang, owners: &Owners, recent: &Recent) -> (C
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.caption)(frame, lang) };
-    let story = if frame.view.over { result(frame, lang, &owners) } else { news(frame, lang, &owners) };
-    StageCaption { said: brief(&story.said), ..story }
+    let story = if frame.view.over { result(frame, lang, &owners) } else { event_caption(frame, lang, &owners) };
+    StageCaption { text: shortened(&story.text), ..story }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.describe)(frame, lang) };
-    let StageCaption { said, more } = news(frame, lang, &owners);
+    let StageCaption { text: said, more } = event_caption(frame, lang, &owners);
     let owns = |node: &NodeId| {
         let [before, after] = owners.counts(*node);
         filled(lang, Text::RingOwns, &[&frame.node_name(*node), &after, &lang.translate(owners.noun), &before])
@@ -60,19 +60,19 @@ fn data(frame: &Frame) -> Option<DataFigures> {
     frame.view.metrics.elastic.as_ref()?.data
 }
 
-fn news(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
+fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
     let down = owners.members[1].iter().filter_map(|node| frame.worker(*node)).find(|it| it.health == Health::Crashed);
     let copying = data(frame).filter(|data| data.pending > 0).map(|data| fill(Text::RingCopying, &[&data.pending]));
     if let Some((down, data)) = down.zip(data(frame)) {
         let said = fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
-        return StageCaption { said, more: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
+        return StageCaption { text: said, more: copying.unwrap_or_else(|| spread(frame, lang, owners)) };
     }
     if owners.has_changed() {
         let changed = owners.changed().concat();
         let needless = owners.share(|it| it.has_moved() && !changed.contains(&it.from) && !changed.contains(&it.to));
         let more = copying.unwrap_or_else(|| fill(Text::RingNeedless, &[&percent(owners.least()), &percent(needless)]));
-        return StageCaption { said: change(frame, lang, owners), more };
+        return StageCaption { text: change(frame, lang, owners), more };
     }
     let recent = Recent::of(frame);
     let last = recent.shown(frame).and_then(|pick| Some((pick, owners.item_of(frame, pick.task)?)));
@@ -91,7 +91,7 @@ fn news(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         true => fill(Text::RingBounded, &[&overflowed(frame, &recent), &recent.picks.len()]),
         false => copying.unwrap_or_else(|| spread(frame, lang, owners)),
     };
-    StageCaption { said, more }
+    StageCaption { text: said, more }
 }
 
 fn change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
@@ -128,5 +128,5 @@ fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     };
     let copying = data.filter(|data| data.pending > 0).map(|data| filled(lang, Text::RingCopying, &[&data.pending]));
     let last = || if owners.has_changed() { change(frame, lang, owners) } else { latency(frame, lang) };
-    StageCaption { said, more: left_over(frame, lang).or(copying).unwrap_or_else(last) }
+    StageCaption { text: said, more: left_over(frame, lang).or(copying).unwrap_or_else(last) }
 }

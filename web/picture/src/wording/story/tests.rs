@@ -25,23 +25,23 @@ network: {{latency: {{fixed: 10ms}}}}
 #[test]
 fn a_refused_vote_is_told_with_its_reason() {
     let story = told_at("logs: {n2: [1, 1], n3: [1, 1]}\nscript: [{at: 10ms, timeout: n1}]", 25);
-    assert!(story.said == "n1 asks for votes." && story.more.contains("log is behind"), "{story:?}");
+    assert!(story.text == "n1 asks for votes." && story.more.contains("log is behind"), "{story:?}");
 }
 
 #[test]
 fn the_crash_of_a_worker_does_not_hide_a_fresh_result() {
     let script = "script: [{at: 10ms, timeout: n1}, {at: 1s, crash: w1}, {at: 8s, crash: w2}]";
-    assert_eq!(told_at(script, 1_100).said, "n1 leads: n2 voted for it.");
-    assert!(told_at(script, 8_100).said.starts_with("w2 crashes"));
+    assert_eq!(told_at(script, 1_100).text, "n1 leads: n2 voted for it.");
+    assert!(told_at(script, 8_100).text.starts_with("w2 crashes"));
 }
 
 #[test]
 fn a_timer_that_is_run_out_under_a_live_leader_is_not_blamed_on_silence() {
     let script = "script: [{at: 10ms, timeout: n1}, {at: 9s, timeout: n3}]";
-    assert_eq!(told_at(script, 9_005).said, "n3 asks for votes.");
+    assert_eq!(told_at(script, 9_005).text, "n3 asks for votes.");
     let lost = told_at(script, 9_200);
-    assert!(lost.said == "n3 asked for votes and was not elected." && lost.more.contains("refuses"), "{lost:?}");
-    assert_eq!(told_at(script, 15_000).said, "n1 leads in term 1.");
+    assert!(lost.text == "n3 asked for votes and was not elected." && lost.more.contains("refuses"), "{lost:?}");
+    assert_eq!(told_at(script, 15_000).text, "n1 leads in term 1.");
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn a_violated_safety_property_is_said_from_then_on() {
     let mut player = player("lying-disk");
     for (at, is_first) in [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)] {
         player.seek(at);
-        let StageCaption { said, more } = told(&player.frame(), Lang::En);
+        let StageCaption { text: said, more } = told(&player.frame(), Lang::En);
         assert!(if is_first { &said } else { &more }.starts_with("Safety violated: leader completeness"), "{said}");
     }
 }
@@ -80,7 +80,7 @@ fn an_ending_has_the_number_that_the_scenario_is_about() {
     ] {
         let mut player = player(key);
         player.seek(Time::NEVER);
-        assert_eq!(told(&player.frame(), Lang::En).said, result);
+        assert_eq!(told(&player.frame(), Lang::En).text, result);
     }
 }
 
@@ -147,12 +147,12 @@ fn no_caption_of_a_cluster_contradicts_the_state_and_each_ending_is_its_own() {
         for at in moments(&scenario).into_iter().chain([Time::NEVER]) {
             player.seek(at);
             let frame = player.frame();
-            let StageCaption { said, more } = told(&frame, Lang::En);
+            let StageCaption { text: said, more } = told(&frame, Lang::En);
             let wrong = contradictions(&frame, &format!("{said} {more}"));
             faults.extend(wrong.into_iter().map(|words| format!("{key} at {at}: {words:?} in {said:?} {more:?}")));
         }
         for ending in [Lang::En, Lang::Zh].map(|lang| told(&player.frame(), lang)) {
-            let has_number = ending.said.split(' ').any(|word| word.starts_with(|it: char| it.is_ascii_digit()));
+            let has_number = ending.text.split(' ').any(|word| word.starts_with(|it: char| it.is_ascii_digit()));
             faults.extend((!has_number || endings.contains(&ending)).then(|| format!("{key} ends with {ending:?}")));
             endings.push(ending);
         }

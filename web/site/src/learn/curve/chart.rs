@@ -62,7 +62,7 @@ impl Chart<'_> {
         let (series, colour) = (&self.series[index], Colour::class(index as u16));
         let style = match index.checked_sub(self.series.iter().filter(|series| series.is_measured).count()) {
             Some(formula) => Style::line(colour, 2.0).dash(DASHES[formula % DASHES.len()]),
-            None => Style::line(colour, 1.5).pale(0.45),
+            None => Style::line(colour, 1.5).opacity(0.45),
         };
         let marker = series.is_measured.then_some((index, colour));
         line::Series { marker, ..line::Series::new(series.name, series.points.clone(), style) }
