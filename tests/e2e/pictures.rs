@@ -50,19 +50,62 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             page.says("description", &[&before]).await?;
             let knob = Picture::of(&scenario).and_then(|it| (it.knob)(&scenario, Lang::En)).context("it has a knob")?;
             let mut ends = Vec::new();
-            for (choice, press) in [(&knob.choices[0], Key::Home), (&knob.choices[knob.choices.len() - 1], Key::End)] {
-                ends.push((choice, press, description(choice.applied(&scenario)?, at)?));
+            for (index, press) in [(0, Key::Home), (knob.choices.len() - 1, Key::End)] {
+                ends.push((index, press, description(knob.choices[index].applied(&scenario)?, at)?));
             }
-            let (choice, press, after) = ends
+            let (index, press, after) = ends
                 .into_iter()
                 .find(|end| end.2 != before)
                 .with_context(|| format!("the knob of {key} does nothing"))?;
-            page.find("knob").await?.send_keys(&press).await?;
-            page.says("knob-value", &[&choice.label]).await?;
+            if knob.is_numeric {
+                page.find("knob").await?.send_keys(&press).await?;
+            } else {
+                page.client.find(Locator::Css(&format!("[data-testid=knob-{index}]"))).await?.click().await?;
+            }
+            page.says("knob-value", &[knob.choices[index].short_label()]).await?;
             page.says("description", &[&after]).await?;
             is_accessible(page, key).await?;
         }
         Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()> {
+    visit("knob_keeps_focus", async |page| {
+        page.as_a_newcomer().await?;
+        for key in ["feedback", "metastable"] {
+            page.open(&format!("#{key}")).await?;
+            let scenario = builtin::scenario(key).context("it is built in")?;
+            let knob = Picture::of(&scenario).and_then(|it| (it.knob)(&scenario, Lang::En)).context("it has a knob")?;
+            page.says("knob-value", &[&knob.choices[knob.chosen].label]).await?;
+            let focus = "document.querySelector('.knob :is([type=range], :checked)').focus(); return true";
+            page.ask::<bool>(focus, Vec::new()).await?;
+            ensure!(knob.choices.len() > knob.chosen + 2, "{key} has too few values to the right");
+            for choice in &knob.choices[knob.chosen + 1..] {
+                page.press(&[Key::Right]).await?;
+                page.says("knob-value", &[&choice.label]).await?;
+            }
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()> {
+    visit("result_and_replay", async |page| {
+        page.as_a_newcomer().await?;
+        page.open("#metastable").await?;
+        page.click("end").await?;
+        page.says("time", &["0:40.000"]).await?;
+        let label = async || page.attribute("[data-testid=play]", "aria-label").await;
+        page.until("Replay", async || Ok(label().await?.filter(|label| label == "Replay"))).await?;
+        page.click("play").await?;
+        page.says("time", &["0:0"]).await.map(drop)
     })
     .await
 }

@@ -96,3 +96,47 @@ async fn a_code_exercise_is_made_from_a_script_and_solved_by_its_tests() -> Resu
     })
     .await
 }
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn what_was_typed_survives_an_example_a_reload_and_another_role() -> Result<()> {
+    const WRONG: &str = "fn key(task, now) { task.wrok }";
+    visit("script_draft", async |page| {
+        page.open("#write").await?;
+        page.says("rival-0-0", &["10.3 s"]).await?;
+        page.fill("script", WRONG).await?;
+        page.says("script-fault", &["wrok"]).await?;
+        page.client.refresh().await?;
+        has_source(page, WRONG).await?;
+        for example in Role::Queue.examples().skip(1).take(2) {
+            page.choose("script-examples", example.key).await?;
+            has_source(page, example.source).await?;
+        }
+        page.click("script-restore").await?;
+        has_source(page, WRONG).await?;
+        page.choose("script-role", Role::Balance.key()).await?;
+        has_source(page, Role::Balance.examples().next().map_or("", |example| example.source)).await?;
+        page.choose("script-role", Role::Queue.key()).await?;
+        has_source(page, WRONG).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_scenario_with_an_error_is_kept_until_it_is_discarded() -> Result<()> {
+    visit("scenario_draft", async |page| {
+        page.open("#convoy-fcfs").await?;
+        page.type_text("e").await?;
+        page.fill("editor-text", "{version: 1, nodez: []}").await?;
+        page.says("editor-error", &["nodez"]).await?;
+        page.client.refresh().await?;
+        page.find("play").await?;
+        page.type_text("e").await?;
+        page.says("editor-error", &["nodez"]).await?;
+        page.click("editor-discard").await?;
+        let text = async || Ok(page.find("editor-text").await?.prop("value").await?.filter(|it| it.contains("Convoy")));
+        page.until("the scenario's own text", text).await.map(drop)
+    })
+    .await
+}

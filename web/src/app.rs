@@ -214,7 +214,7 @@ impl Component for App {
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
-        player.set_easing(ui.eased(), ui.calm(), ui.present.is_some());
+        player.set_easing(ui.eased(), ui.has_growing_timeline(), ui.present.is_some());
         let frame = player.frame();
         let embedded = ui.embed.is_some();
         let app = Self {
@@ -266,7 +266,7 @@ impl Component for App {
                     self.frame = self.player.frame();
                 }
                 self.paint();
-                self.tell(false);
+                self.post_events(false);
                 let wide = browser::is_wide();
                 if wide == self.ui.layout.wide {
                     return false;
@@ -329,7 +329,7 @@ impl Component for App {
         }
         self.drawing_ms = browser::now_ms();
         let branch = self.frame.branch;
-        self.player.set_easing(self.ui.eased(), self.ui.calm(), self.ui.present.is_some());
+        self.player.set_easing(self.ui.eased(), self.ui.has_growing_timeline(), self.ui.present.is_some());
         self.frame = self.player.frame();
         if self.frame.branch != branch {
             // Another history: what was picked may be another event there.
@@ -337,7 +337,7 @@ impl Component for App {
         }
         self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
         self.grade();
-        self.tell(false);
+        self.post_events(false);
         self.beat();
         true
     }
@@ -436,7 +436,7 @@ impl Component for App {
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
             self.offer_closed_tab();
-            self.tell(true);
+            self.post_events(true);
             self.beat();
         }
         // The stage goes when a race comes, and is another one when it is back, or when another stands beside it.

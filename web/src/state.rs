@@ -9,6 +9,7 @@ pub mod knob;
 pub mod cluster;
 pub mod columns;
 pub mod database;
+pub mod draft;
 pub mod exercise;
 pub mod script;
 pub mod present;

@@ -1,7 +1,7 @@
 //! Amounts as other programs write them: Kubernetes' quantities (`100m`, `1.5Gi`, `1e3`) and Compose's bytes (`512m`,
 //! `1gb`).
 
-use super::tree::misfit;
+use super::tree::unexpected;
 use switchyard_base::hint::short;
 use switchyard_base::yaml::{Node, ReadError, Value};
 
@@ -35,10 +35,10 @@ pub fn quantity(node: &Node) -> Result<f64, ReadError> {
         Value::Negative(value) => *value as f64,
         Value::Real(value) => *value,
         Value::Text(text) => parse(text).map_err(|message| ReadError::at(node.mark, message))?,
-        _ => return Err(misfit(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
+        _ => return Err(unexpected(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
     };
     match value {
-        value if !value.is_finite() => Err(misfit(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
+        value if !value.is_finite() => Err(unexpected(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
         value if value < 0.0 => {
             Err(ReadError::at(node.mark, format!("{} is negative: expected 0 or more", format_value(node))))
         }
@@ -81,11 +81,11 @@ pub(super) fn bytes(node: &Node) -> Result<f64, ReadError> {
     let text = match &node.value {
         Value::Unsigned(value) => return Ok(*value as f64 / MEBIBYTE),
         Value::Text(text) => text.trim().to_ascii_lowercase(),
-        _ => return Err(misfit(node, EXPECTED)),
+        _ => return Err(unexpected(node, EXPECTED)),
     };
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
-    let number: f64 = number.parse().map_err(|_| misfit(node, EXPECTED))?;
+    let number: f64 = number.parse().map_err(|_| unexpected(node, EXPECTED))?;
     let factor = match suffix.trim() {
         "" | "b" => 1.0,
         "k" | "kb" | "ki" | "kib" => 1_024.0,

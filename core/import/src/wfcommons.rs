@@ -7,7 +7,7 @@
 //! memory, which is recorded in several units, commands, and energy.
 
 use super::Imported;
-use super::tree::{Ignored, each, field, misfit, need, note_others, read, text};
+use super::tree::{Ignored, each, field, need, note_others, read, text, unexpected};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::short;
@@ -276,5 +276,5 @@ fn number(node: &Node) -> Result<f64, ReadError> {
         Value::Text(text) => text.trim().parse().ok(),
         _ => None,
     };
-    number.filter(|number| number.is_finite() && *number >= 0.0).ok_or_else(|| misfit(node, "a number from 0 up"))
+    number.filter(|number| number.is_finite() && *number >= 0.0).ok_or_else(|| unexpected(node, "a number from 0 up"))
 }

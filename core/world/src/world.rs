@@ -283,7 +283,7 @@ impl World {
             world.init_elastic(scenario);
         }
         if let Some(control) = &scenario.control {
-            world.found(control, scenario);
+            world.init_control_nodes(control, scenario);
         }
         if scenario.has_clients() || scenario.is_supervised() {
             world.init_resilience(scenario, seed)?;

@@ -19,22 +19,22 @@ const PROGRESS_INTERVAL_MS: f64 = 80.0;
 
 /// Takes jobs and does them.
 pub fn serve() {
-    std::panic::set_hook(Box::new(|info| post(&WorkerMessage::Failed(info.to_string()))));
+    std::panic::set_hook(Box::new(|info| post_message(&WorkerMessage::Failed(info.to_string()))));
     listen(|message| {
         let Some(text) = message.as_string() else { return spawn_local(answer(message.unchecked_into())) };
         reply(from_text(&text).map_err(|error| error.to_string()).and_then(work));
     });
-    post(&WorkerMessage::Ready);
+    post_message(&WorkerMessage::Ready);
 }
 
-fn post(news: &WorkerMessage) {
-    post(&serde_json::to_string(news).unwrap_or_default().into());
+fn post_message(message: &WorkerMessage) {
+    post(&serde_json::to_string(message).unwrap_or_default().into());
 }
 
 fn reply(outcome: Result<WorkerMessage, String>) {
     match outcome.unwrap_or_else(WorkerMessage::Failed) {
         WorkerMessage::Written(text) => post(&Array::of1(&text.into())),
-        news => post(&news),
+        message => post_message(&message),
     }
 }
 
@@ -76,7 +76,7 @@ fn sweep(config: &RunConfig, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -
         let now = js_sys::Date::now();
         if now - told > PROGRESS_INTERVAL_MS {
             told = now;
-            post(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));
+            post_message(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));
         }
     }
     Ok(sweep.curves())

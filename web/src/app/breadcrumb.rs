@@ -11,6 +11,8 @@ pub fn describe(command: &Command) -> String {
         Command::Step => "step",
         Command::StepBack => "step back",
         Command::Seek(to) => return format!("seek {to}"),
+        Command::SeekEnd => "seek the end",
+        Command::Replay => "replay",
         Command::ExplainEvent(seq) | Command::VisitCause(seq) => return format!("visit {seq}"),
         Command::SetSpeed(speed) => return format!("speed {}", speed.label()),
         Command::SwitchBranch(branch) => return format!("branch {}", branch.0),

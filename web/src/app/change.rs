@@ -129,6 +129,11 @@ impl App {
             Command::Step => _ = self.player.step(),
             Command::StepBack => _ = self.player.step_back(),
             Command::Seek(to) => self.player.seek(to),
+            Command::SeekEnd => self.player.seek_end(),
+            Command::Replay => {
+                self.player.seek(Time::ZERO);
+                self.player.set_playing(true);
+            }
             Command::ExplainEvent(seq) => self.ask_why(seq),
             Command::VisitCause(seq) => self.visit(seq),
             Command::SetSpeed(speed) => self.player.set_speed(speed),
@@ -210,7 +215,7 @@ impl App {
         }
         match self.player.act(input) {
             Ok(_) => _ = self.race_again(),
-            Err(rejected) => self.unless(Err(rejected)),
+            Err(rejected) => self.report_rejection(Err(rejected)),
         }
     }
 

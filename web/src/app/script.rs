@@ -3,6 +3,7 @@
 use super::App;
 use super::known::known;
 use crate::shell::host_messages;
+use crate::state::draft::Draft;
 use crate::state::script::{EditorState, ScriptRequest, Status};
 use crate::state::{Banner, Selected, Ui};
 use crate::{address, browser};
@@ -121,6 +122,9 @@ impl App {
             let scenario = self.with_script(role, script);
             trial(&scenario).map_or_else(|| self.run_again(scenario), Err)
         });
+        if self.ui.task.is_none() && role.examples().all(|example| *example.source != *source) {
+            Draft::keep(role.key(), self.in_force().as_ref().map_or("", |(_, script)| script.source()), &source);
+        }
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
         self.ui_mut().writing = Some(EditorState { role, source, status });
     }

@@ -1,5 +1,7 @@
-//! The scenario editor: numbered lines, the first error at its line, and links to the manual. The run goes on until the text is applied.
+//! The scenario editor: numbered lines, the first error at its line, and links to the manual. The run goes on until the text is
+//! applied, and until then the text is kept as a draft.
 
+use crate::state::draft::Draft;
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::field::field_link;
@@ -14,27 +16,66 @@ use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
 /// The editor.
 pub struct Editor {
     text: String,
+    /// The text of the run.
+    original: String,
+    /// The scenario without inputs by hand, which a draft belongs to.
+    base: String,
+    draft_key: String,
     /// The path of the field in which the caret is.
     field: String,
     numbers: NodeRef,
     area: NodeRef,
 }
 
+/// What the editor is told.
+pub enum Msg {
+    /// The text was edited, or the caret may have moved.
+    Edited,
+    /// The draft is dropped for the text of the run.
+    Discard,
+    /// The text becomes the run.
+    Apply,
+}
+
 impl Component for Editor {
-    type Message = ();
+    type Message = Msg;
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
         // A script may be typed here, and each key has the text read at once.
         wasm_bindgen_futures::spawn_local(switchyard_interpreter::ready());
-        let text = cx.props().frame.session().to_config().to_yaml();
-        Self { text, field: String::new(), numbers: NodeRef::default(), area: NodeRef::default() }
+        let session = cx.props().frame.session();
+        let (original, base) = (session.to_config().to_yaml(), session.config().to_yaml());
+        let draft_key = format!("scenario.{}", switchyard::hint::short(&session.scenario().title));
+        let draft = Draft::read(&draft_key).filter(|draft| draft.base == base);
+        let text = draft.map_or_else(|| original.clone(), |draft| draft.text);
+        Self {
+            text,
+            original,
+            base,
+            draft_key,
+            field: String::new(),
+            numbers: NodeRef::default(),
+            area: NodeRef::default(),
+        }
     }
 
-    /// The text was edited, or the caret may have moved.
-    fn update(&mut self, _cx: &Context<Self>, (): ()) -> bool {
+    fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let Some(area) = self.area.cast::<HtmlTextAreaElement>() else { return false };
-        let text = area.value();
+        let text = match msg {
+            Msg::Edited => area.value(),
+            Msg::Discard => self.original.clone(),
+            Msg::Apply => {
+                Draft::forget(&self.draft_key);
+                cx.props().emit.emit(Command::OpenText(self.text.clone()));
+                return false;
+            }
+        };
+        if text != self.text && text == self.original {
+            Draft::forget(&self.draft_key);
+        } else if text != self.text {
+            Draft::keep(&self.draft_key, &self.base, &text);
+        }
         let field = field_at(&text, area.selection_start().ok().flatten().unwrap_or_default() as usize);
         let changed = text != self.text || field != self.field;
         (self.text, self.field) = (text, field);
@@ -53,14 +94,14 @@ impl Component for Editor {
         let error = parsed.err();
         let bad_line = error.as_ref().and_then(|error| error.place).map(|place| place.0 as usize);
         let lines = self.text.split('\n').count();
-        let update = cx.link().callback(|()| ());
+        let update = cx.link().callback(|()| Msg::Edited);
         let wrong_field = error.as_ref().filter(|error| !error.path.is_empty());
         let wrong_field = wrong_field.map(|error| field_link(scene, &error.path, "error-field"));
         let said = error
             .as_ref()
             .map_or_else(|| scene.translate(Text::Valid).to_owned(), |error| describe_error(scene.ui.lang, error));
         let apply = match error {
-            None => scene.on(Command::OpenText(self.text.clone())),
+            None => cx.link().callback(|_| Msg::Apply),
             Some(_) => Callback::noop(),
         };
         html! {
@@ -82,7 +123,9 @@ impl Component for Editor {
                             data-testid="editor-error">{ &said }</p>
                         <p>{ for wrong_field }{ field_link(scene, &self.field, "caret-field") }</p>
                         <span class="soft">{ scene.translate(Text::EditorHint) }</span>
-                        <button class="plain" onclick={scene.on(Command::CloseDialog)}>{ scene.translate(Text::Cancel) }</button>
+                        <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
+                            onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
+                        <button class="plain" onclick={scene.on(Command::CloseDialog)}>{ scene.translate(Text::Close) }</button>
                         <button class="plain main" data-testid="apply" disabled={said != scene.translate(Text::Valid)} onclick={apply}>
                             { scene.translate(Text::Apply) }
                         </button>

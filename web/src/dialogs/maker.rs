@@ -168,7 +168,7 @@ impl Maker {
             Ok((_, Finding::Solved)) => ("solved", status(Text::MakeSolved, Text::MakeCodeSolved)),
             Ok((_, Finding::Untried)) => ("untried", status(Text::MakeUntried, Text::MakeCodeUntried)),
             Ok((assignment, Finding::Answer(place, at))) => {
-                let choice = assignment.file().choices[*place].status(scene.ui.lang.tag());
+                let choice = assignment.file().choices[*place].said(scene.ui.lang.tag());
                 ("answer", scene.fill(Text::MakeAnswer, &[choice, &stamp(*at)]))
             }
         };

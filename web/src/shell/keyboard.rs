@@ -62,7 +62,7 @@ fn taken(event: &KeyboardEvent, key: &str) -> bool {
     match focused.tag_name().as_str() {
         "TEXTAREA" | "SELECT" => true,
         "INPUT" => match focused.get_attribute("type").as_deref() {
-            Some("range") => key.starts_with("Arrow") || key == "Home" || key == "End",
+            Some("range" | "radio") => key.starts_with("Arrow") || key == "Home" || key == "End",
             Some("checkbox") => key == " ",
             _ => true,
         },

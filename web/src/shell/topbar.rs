@@ -87,8 +87,7 @@ pub fn title_of(ui: &Ui, frame: &Frame) -> String {
     if ui.writing.is_some() {
         return ui.lang.translate(Text::ScriptTitle).to_owned();
     }
-    let place = ui.builtin.or(ui.turned.as_ref().and_then(|turned| turned.builtin));
-    let builtin = place.and_then(|place| library::builtins().nth(place));
+    let builtin = ui.origin().and_then(|index| library::builtins().nth(index));
     let known = builtin.map(|(key, title)| scenario_title(ui.lang, key).unwrap_or(title).to_owned());
     let own = || frame.session().scenario().title.clone();
     known

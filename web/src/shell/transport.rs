@@ -52,6 +52,7 @@ fn button(scene: &Scene, key: &'static str) -> Html {
     let playing = scene.frame.playing;
     let (sign, label) = match (key, playing) {
         ("play", true) => ("pause", scene.translate(Text::Pause)),
+        ("play", false) if scene.frame.at_end() => ("undo", scene.translate(Text::Replay)),
         ("play", false) => ("play", scene.translate(Text::Play)),
         _ => (key, scene.translate(action.label)),
     };

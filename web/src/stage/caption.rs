@@ -54,7 +54,7 @@ impl Component for Caption {
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         let scene = cx.props();
-        let story = story(scene);
+        let story = caption(scene);
         let now = browser::now_ms();
         let same =
             scene.frame.run == old.frame.run && (scene.ui.lang, scene.ui.picture) == (old.ui.lang, old.ui.picture);

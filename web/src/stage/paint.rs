@@ -236,7 +236,7 @@ impl Painter {
                 self.dots.push(dot);
             }
             let dot = &mut self.dots[used];
-            dot.look(Style::of(&message, world));
+            dot.set_style(Style::of(&message, world));
             dot.set_label(document, &layer, message.granted);
             dot.move_to(point);
             used += 1;

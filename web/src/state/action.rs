@@ -46,6 +46,8 @@ pub struct ActionContext<'a> {
     pub aim: EventCategory,
     /// Whether this is a figure in another page.
     pub embedded: bool,
+    /// Whether an exercise or a prediction is set.
+    pub has_task: bool,
     /// Whether the run is presented.
     pub presents: bool,
     /// Whether the stage shows a picture, where it can.
@@ -62,6 +64,7 @@ impl<'a> ActionContext<'a> {
             lang: ui.lang,
             aim: ui.aim,
             embedded: ui.embed.is_some(),
+            has_task: ui.task.is_some(),
             presents: ui.present.is_some(),
         }
     }
@@ -80,7 +83,7 @@ fn rule(s: &ActionContext, verb: Verb) -> Result<Command, String> {
     match verb {
         Verb::Start => to_start(s),
         Verb::StepBack => step_back(s),
-        Verb::Play => play(s),
+        Verb::Play => Ok(play(s)),
         Verb::Step => step(s),
         Verb::End => to_end(s),
         Verb::JumpBack => jump_back(s),
@@ -181,20 +184,22 @@ fn refuse(s: &ActionContext, text: Text) -> Result<Command, String> {
     Err(s.lang.translate(text).to_owned())
 }
 
-fn play(s: &ActionContext) -> Result<Command, String> {
-    if s.frame.playing {
-        return Ok(Command::Play(false));
-    }
-    if s.frame.at_end() { refuse(s, Text::NothingLeft) } else { Ok(Command::Play(true)) }
+fn play(s: &ActionContext) -> Command {
+    if s.frame.at_end() && !s.frame.playing { Command::Replay } else { Command::Play(!s.frame.playing) }
 }
 
 fn to_start(s: &ActionContext) -> Result<Command, String> {
     if s.frame.view.next == Seq(0) { refuse(s, Text::AtStart) } else { Ok(Command::Seek(Time::ZERO)) }
 }
 
+/// After a rewind, back to where the run had come. From there to its result, which a figure or an exercise may be asking for.
 fn to_end(s: &ActionContext) -> Result<Command, String> {
-    let end = s.frame.known_until;
-    if s.frame.view.now >= end { refuse(s, Text::AtEnd) } else { Ok(Command::Seek(end)) }
+    let may_skip = !s.embedded && !s.has_task;
+    match s.frame.known_until {
+        end if s.frame.view.now < end => Ok(Command::Seek(end)),
+        _ if may_skip && s.frame.has_end() && !s.frame.at_end() => Ok(Command::SeekEnd),
+        _ => refuse(s, Text::AtEnd),
+    }
 }
 
 fn step(s: &ActionContext) -> Result<Command, String> {

@@ -35,6 +35,10 @@ pub enum Command {
     StepBack,
     /// Goes to a moment.
     Seek(Time),
+    /// Goes to the end of the run.
+    SeekEnd,
+    /// Plays from the start.
+    Replay,
     /// Goes to the moment of an event and looks at what it is about.
     ExplainEvent(Seq),
     /// The same for one of the causes of what is asked about: the question stays.

@@ -3,6 +3,7 @@
 //! The script in force is the scenario's, so links, undo and races need nothing of this. The editor's source differs from it
 //! only while it has a fault, or waits for the interpreter.
 
+use super::draft::Draft;
 use super::exercise::Task;
 use crate::browser;
 use std::rc::Rc;
@@ -41,11 +42,15 @@ impl EditorState {
         }
     }
 
-    /// The editor with the scenario's script for a role, or with the role's first example.
+    /// The editor with the role's draft, unless the scenario has another script than it was typed over. Else with that script, or
+    /// with the role's first example.
     pub fn of_role(scenario: &Scenario, role: Role) -> Self {
-        match scenario.policies.script(role) {
-            Some(script) => Self { role, source: script.source().into(), status: Status::Running },
-            None => Self::untried(role, role.examples().next().map_or("", |example| example.source)),
+        let script = scenario.policies.script(role).map(|script| script.source());
+        let fits = |draft: &Draft| script.is_none_or(|script| script == draft.base && script != draft.text);
+        match (Draft::read(role.key()).filter(fits), script) {
+            (Some(draft), _) => Self::untried(role, &draft.text),
+            (None, Some(script)) => Self { role, source: script.into(), status: Status::Running },
+            (None, None) => Self::untried(role, role.examples().next().map_or("", |example| example.source)),
         }
     }
 

@@ -184,9 +184,15 @@ impl Ui {
         is_asked && self.writing.is_none()
     }
 
-    /// Whether the stage has the page for itself.
-    pub fn calm(&self) -> bool {
-        self.embed.is_none() && !self.shows_details() && self.present.is_none()
+    /// Whether the timeline grows with the run. The opening scenario is about what the reader does, seconds apart, and has no
+    /// result to go to.
+    pub fn has_growing_timeline(&self) -> bool {
+        self.builtin == Some(0) && self.embed.is_none() && !self.shows_details() && self.present.is_none()
+    }
+
+    /// The index of the built-in scenario that runs, also with its knob turned.
+    pub fn origin(&self) -> Option<usize> {
+        self.builtin.or(self.turned.as_ref().and_then(|turned| turned.builtin))
     }
 
     /// True when protocols side by side stand in the place of the stage.

@@ -9,23 +9,31 @@ use yew::{Callback, Html, html};
 
 /// A sentence with its button, and the knob of the picture.
 pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
-    let knob = scene.ui.shows_picture(&scene.frame).then(|| knob(scene));
     // The opening scenario is about the page itself, and has no lesson.
-    let links = scene.ui.builtin.is_some_and(|place| place > 0).then(|| related(scene));
-    html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }{ knob }{ links }</div> }
+    let has_links = scene.ui.origin().is_some_and(|index| index > 0);
+    // Each part keeps its slot, so that the knob is not made anew while it is held.
+    html! {
+        <div class="lead">
+            <p data-testid="lead">{ said }</p>
+            if let Some(offer) = offer { { button(scene, offer) } }
+            { knob(scene) }
+            if has_links { { related(scene) } }
+        </div>
+    }
 }
 
 /// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js` defines the element.
 pub fn related(scene: &Scene) -> Html {
-    let of = key(scene).map(|key| format!("play/#{key}"));
+    let of = scene.ui.origin().and_then(|index| library::builtins().nth(index)).map(|(key, _)| format!("play/#{key}"));
     html! { <switchyard-related {of} lang={scene.ui.lang.tag()} /> }
 }
 
 /// The button beside the sentence. Without a command it is disabled.
 pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Html {
     let disabled = command.is_none();
+    let plays = matches!(command, Some(Command::Play(true))).then_some("");
     let onclick = command.map_or_else(Callback::noop, |command| scene.on(command));
-    html! { <button class="lead-do" data-testid="lead-do" aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
+    html! { <button class="lead-do" data-testid="lead-do" data-plays={plays} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
 /// Where nothing can be crashed, policies can be compared.

@@ -17,7 +17,9 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::admission::Stage;
 use switchyard_import::kubernetes::object::{Key, Object};
 use switchyard_import::kubernetes::quota;
-use switchyard_import::kubernetes::value::{annotation, condition, holds, invalid, moment, number, own_labels, word};
+use switchyard_import::kubernetes::value::{
+    annotation, condition, holds, invalid, number, own_labels, timestamp, word,
+};
 
 /// Four times what Kubernetes supports.
 const NODES_MAX: usize = 20_000;
@@ -93,8 +95,9 @@ impl Assembly {
     /// All that pods refer to.
     fn add_setting(&mut self, object: &Object) -> Result<(), ReadError> {
         let (snapshot, node) = (&mut self.snapshot, object.node);
-        let heartbeat = condition(node, "Ready").and_then(|ready| moment(ready, &["lastHeartbeatTime"]));
-        snapshot.now = snapshot.now.max(heartbeat.max(moment(node, &["metadata", "creationTimestamp"])).unwrap_or(0));
+        let heartbeat = condition(node, "Ready").and_then(|ready| timestamp(ready, &["lastHeartbeatTime"]));
+        snapshot.now =
+            snapshot.now.max(heartbeat.max(timestamp(node, &["metadata", "creationTimestamp"])).unwrap_or(0));
         let namespace = object.namespace()?;
         if snapshot.cluster().namespace(&namespace).is_none() {
             set_namespace(&mut snapshot.scheduler, namespace, Labels::new());
@@ -140,7 +143,7 @@ impl Assembly {
         pod.replacement = Some(Arc::new(self.admit(next, Stage::New)?));
         match on.map(|name| self.snapshot.cluster().node_named(&name)) {
             Some(Some(on)) => {
-                let start = moment(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
+                let start = timestamp(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
                 let id = self.snapshot.scheduler.bind(pod.template, on, start).map_err(invalid)?;
                 if pod.phase == Phase::Terminating {
                     self.snapshot.scheduler.terminate(id);
@@ -172,7 +175,7 @@ impl Assembly {
         Ok(Pod {
             ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
             phase: phase(node),
-            created: moment(node, &["metadata", "creationTimestamp"]),
+            created: timestamp(node, &["metadata", "creationTimestamp"]),
             nominated: word(node, &["status", "nominatedNodeName"]).and_then(|it| cluster.node_named(it)),
             message: condition(node, "PodScheduled").and_then(|it| word(it, &["message"])).map(str::to_owned),
             ..pod

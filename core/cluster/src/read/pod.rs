@@ -8,7 +8,7 @@ use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::objects;
 use switchyard_import::kubernetes::spec::PodSpec;
-use switchyard_import::kubernetes::value::{annotation, at, condition, holds, list, moment, seconds, word};
+use switchyard_import::kubernetes::value::{annotation, at, condition, holds, list, seconds, timestamp, word};
 use switchyard_import::tree::{need, read};
 
 /// The seconds from binding to readiness where the files do not show them, besides the delay of a readiness probe.
@@ -116,8 +116,8 @@ pub fn phase(pod: &Node) -> Phase {
 }
 
 fn startup(pod: &Node) -> u32 {
-    let ready = condition(pod, "Ready").filter(|it| holds(it)).and_then(|it| moment(it, &["lastTransitionTime"]));
-    match ready.zip(moment(pod, &["status", "startTime"])).map(|(ready, start)| ready - start) {
+    let ready = condition(pod, "Ready").filter(|it| holds(it)).and_then(|it| timestamp(it, &["lastTransitionTime"]));
+    match ready.zip(timestamp(pod, &["status", "startTime"])).map(|(ready, start)| ready - start) {
         Some(took @ 0..=STARTUP_MAX) => took.max(1) as u32,
         _ => {
             let delay = |container| seconds(at(container, &["readinessProbe", "initialDelaySeconds"])?).ok();

@@ -128,7 +128,7 @@ impl Replicas {
     fn observe(&mut self, id: ReplicaId, before: Status) {
         let replica = &self.nodes[id.index()].replica;
         let (now, has_leaders) = (replica.status(), replica.has_one_past());
-        if let Err(violation) = self.checker.observe(id, replica) {
+        if let Err(violation) = self.checker.look(id, replica) {
             self.breach(Guarantee::Log(violation.invariant), id);
         }
         let decides = now.role != Role::Follower || before.role != Role::Follower;

@@ -82,7 +82,7 @@ impl Run {
             if self.world.script_fault().is_some() {
                 return Ok(());
             }
-            self.watch.look(&self.world);
+            self.watch.sample(&self.world);
         }
         self.go(to, sink, pause)
     }

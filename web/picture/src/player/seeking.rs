@@ -42,12 +42,24 @@ impl Player {
 
     /// Goes to a moment; never beyond where the run ends. A scripted run may [lag](Self::lags) behind it for a while.
     pub fn seek(&mut self, to: Time) {
+        let has_script = {
+            let session = self.session.borrow();
+            session.scenario().has_script() || session.inputs().iter().any(|step| step.input.has_script())
+        };
+        self.seek_within(to, if has_script { AT_ONCE } else { u64::MAX });
+    }
+
+    /// Goes to the end of the run, a part in each frame: the run may be of any length.
+    pub fn seek_end(&mut self) {
+        self.seek_within(Time::NEVER, BATCH);
+        self.playing = false;
+    }
+
+    fn seek_within(&mut self, to: Time, steps: u64) {
         self.carry = TimeRemainder::default();
         self.goal = None;
         self.easing.renew();
         let mut session = self.session.borrow_mut();
-        let has_script = session.scenario().has_script() || session.inputs().iter().any(|step| step.input.has_script());
-        let steps = if has_script { AT_ONCE } else { u64::MAX };
         self.seek_target = (!session.advance(to, steps) && !session.is_over()).then_some(to);
     }
 
@@ -77,6 +89,27 @@ mod tests {
     use switchyard::builtin;
     use switchyard::link::Link;
     use switchyard::script::{Role, Script};
+
+    #[test]
+    fn the_end_of_a_long_run_is_reached_in_parts() {
+        let mut player = Player::new(builtin::scenario("two-choices").unwrap()).unwrap();
+        assert!(player.frame().has_end());
+        player.seek_end();
+        assert!(player.lags() && !player.catch_up(|| true) && !player.frame().at_end());
+        assert!(player.catch_up(|| false) && player.frame().at_end() && !player.playing());
+    }
+
+    #[test]
+    fn a_source_without_a_bound_has_no_end() {
+        let has_end = |source: &str, until: &str| {
+            let text =
+                format!("{{version: 1, nodes: [{{}}], workload: [{{service: {{fixed: 1s}}, {source}}}]{until}}}");
+            Player::new(switchyard::scenario::Scenario::parse(&text).unwrap()).map(|mut it| it.frame().has_end())
+        };
+        assert_eq!(has_end("arrivals: {poisson: {rate: 1}}, limit: 5", ""), Ok(true));
+        assert_eq!(has_end("arrivals: {poisson: {rate: 1}}", ", until: 9s"), Ok(true));
+        assert_eq!(has_end("arrivals: {poisson: {rate: 1}}", ""), Ok(false));
+    }
 
     #[test]
     fn a_link_to_a_slow_script_opens_before_its_moment_and_gets_there_in_parts() {

@@ -2,7 +2,10 @@
 
 use switchyard::scenario::{Scenario, ScenarioError};
 
-/// A setting, and its values in their order on a slider.
+/// What fits a segment in 2 lines: so many letters, or a third as many Chinese characters.
+const SEGMENT_BYTES: usize = 26;
+
+/// A setting, and its values in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Knob {
     /// The name of the setting.
@@ -11,6 +14,8 @@ pub struct Knob {
     pub choices: Vec<Choice>,
     /// The place of the scenario's own value.
     pub chosen: usize,
+    /// True for a quantity, and false for named alternatives.
+    pub is_numeric: bool,
 }
 
 /// A value of a knob.
@@ -25,6 +30,12 @@ pub struct Choice {
 impl Choice {
     pub(super) fn new(label: impl Into<String>, path: &str, value: impl Into<String>) -> Self {
         Self { label: label.into(), sets: vec![(path.to_owned(), value.into())] }
+    }
+
+    /// The label of a segment: a long one loses its explanation in parentheses.
+    pub fn short_label(&self) -> &str {
+        let name = self.label.split(['(', '（']).next().unwrap_or_default().trim_end();
+        if self.label.len() > SEGMENT_BYTES { name } else { &self.label }
     }
 
     /// The scenario with this value. Its expectations and lanes were about the other value, and are left out.
@@ -50,7 +61,7 @@ impl Knob {
         let chosen = others().filter(|value| **value < own).count();
         let mut choices: Vec<_> = others().map(|value| choice(*value)).collect();
         choices.insert(chosen, Choice { sets: Vec::new(), ..choice(own) });
-        Self { label: label.to_owned(), choices, chosen }
+        Self { label: label.to_owned(), choices, chosen, is_numeric: true }
     }
 
     /// A knob for alternatives, such as policies: the `usual` ones, and the scenario's `own` first if it is none of them.
@@ -58,6 +69,6 @@ impl Knob {
         let mut choices: Vec<_> = usual.iter().filter(|key| **key != own).map(|key| choice(key)).collect();
         let chosen = usual.iter().position(|key| *key == own).unwrap_or(0);
         choices.insert(chosen, Choice { sets: Vec::new(), ..choice(own) });
-        Self { label: label.to_owned(), choices, chosen }
+        Self { label: label.to_owned(), choices, chosen, is_numeric: false }
     }
 }

@@ -5,6 +5,7 @@
 
 use crate::browser;
 use crate::shell::keyboard::named;
+use crate::widgets::icons::icon;
 use gloo_timers::callback::Timeout;
 use js_sys::{Function, Reflect};
 use std::ops::Range;
@@ -41,6 +42,8 @@ pub enum Msg {
     Pause,
     /// The fault's fix is wanted.
     Fix,
+    /// The text that an example or a file has replaced is wanted back.
+    Restore,
 }
 
 pub struct Code {
@@ -48,6 +51,8 @@ pub struct Code {
     text: Rc<str>,
     /// True when `text` has to be written into the text area.
     is_replaced: bool,
+    /// The text before it was replaced, until the next edit. A series of examples keeps the text before the first.
+    replaced: Option<Rc<str>>,
     pause: Option<Timeout>,
     /// Whether Tab indents: not after Escape, nor for who is tabbing through the page.
     takes_tab: Rc<std::cell::Cell<bool>>,
@@ -59,7 +64,14 @@ impl Component for Code {
 
     fn create(cx: &Context<Self>) -> Self {
         let text = Rc::clone(&cx.props().source);
-        Self { area: NodeRef::default(), text, is_replaced: true, pause: None, takes_tab: Rc::default() }
+        Self {
+            area: NodeRef::default(),
+            text,
+            is_replaced: true,
+            replaced: None,
+            pause: None,
+            takes_tab: Rc::default(),
+        }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -67,6 +79,14 @@ impl Component for Code {
         let fix = cx.props().fault.as_ref().and_then(|fault| edit::fix(&area.value(), fault));
         if let (Msg::Fix, Some(fix)) = (&msg, fix) {
             apply(&area, &fix);
+        }
+        match (&msg, self.replaced.take()) {
+            (Msg::Restore, Some(text)) => {
+                area.set_value(&text);
+                let _ = area.focus();
+            }
+            (Msg::Pause, replaced) => self.replaced = replaced,
+            _ => {}
         }
         self.text = area.value().into();
         let link = cx.link().clone();
@@ -81,6 +101,7 @@ impl Component for Code {
         let new = cx.props();
         // An example, a file or an undo, as opposed to the echo of what was typed.
         if new.source != old.source && new.source != self.text {
+            self.replaced = self.replaced.take().or(Some(Rc::clone(&self.text))).filter(|text| *text != new.source);
             (self.text, self.is_replaced, self.pause) = (Rc::clone(&new.source), true, None);
         }
         (&new.source, &new.fault, new.stopped, new.lang) != (&old.source, &old.fault, old.stopped, old.lang)
@@ -104,6 +125,10 @@ impl Component for Code {
                         onclick={move |_| takes_tab.set(true)} {onblur} />
                 </div>
                 <div id="script-fault" role="status">{ fault.as_ref().map(|fault| self.fault(cx, fault)) }</div>
+                if self.replaced.is_some() {
+                    <button class="plain boxed code-restore" data-testid="script-restore" onclick={link.callback(|_| Msg::Restore)}>
+                        { icon("undo") }{ lang.translate(Text::ScriptRestore) }</button>
+                }
                 <p id="script-keys" class="code-keys">{ lang.translate(Text::ScriptKeys) }</p>
             </div>
         }
@@ -120,7 +145,12 @@ impl Component for Code {
 impl Code {
     fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
         let (area, takes_tab) = (self.area.clone(), Rc::clone(&self.takes_tab));
+        let can_restore = self.replaced.is_some();
         cx.link().batch_callback(move |event: KeyboardEvent| {
+            if can_restore && (event.ctrl_key() || event.meta_key()) && event.key() == "z" {
+                event.prevent_default();
+                return Some(Msg::Restore);
+            }
             let (key, area) = (named(&event.key(), event.shift_key()), area.cast::<HtmlTextAreaElement>()?);
             if event.is_composing() || event.ctrl_key() || event.meta_key() || event.key() == "Shift" {
                 return None;

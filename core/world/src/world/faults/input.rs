@@ -76,7 +76,7 @@ impl World {
                     if let Ok(node) = self.add_worker(spec, copy) {
                         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeAdded { node });
                         if self.plane.is_some() {
-                            self.tell(node, Body::Hello { boot: 1 }, cause, sink);
+                            self.send_report(node, Body::Hello { boot: 1 }, cause, sink);
                         }
                     }
                 }
@@ -242,7 +242,7 @@ impl World {
         if !self.results_of(node).is_empty() {
             self.read_results(node, cause, sink);
         }
-        self.tell(node, Body::Hello { boot }, cause, sink);
+        self.send_report(node, Body::Hello { boot }, cause, sink);
         self.start_beating(node);
     }
 

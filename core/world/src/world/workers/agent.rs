@@ -296,7 +296,7 @@ impl World {
         if over && self.plane.is_none() {
             self.workers[node.index()].agent.hosted.retain(|hosted| hosted.id != container);
         }
-        self.tell(node, Body::State { container, attempt, state }, cause, sink);
+        self.send_report(node, Body::State { container, attempt, state }, cause, sink);
     }
 
     /// Tells again how far a container is.

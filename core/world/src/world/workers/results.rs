@@ -51,7 +51,7 @@ impl World {
             if corrupted && checks {
                 self.note_disk(Site::Worker(node), DiskEvent::ResultDiscarded { task, node }, cause, sink);
             } else {
-                self.tell(node, Body::Report { task, attempt, corrupted }, cause, sink);
+                self.send_report(node, Body::Report { task, attempt, corrupted }, cause, sink);
             }
         }
     }

@@ -228,7 +228,7 @@ impl World {
         let cause = self.emit_routine(sink, Site::Worker(id.node), started, kind);
         self.arm_shared(id);
         self.forget_boost(id);
-        self.tell(id.node, Body::Report { task, attempt, corrupted: false }, cause, sink);
+        self.send_report(id.node, Body::Report { task, attempt, corrupted: false }, cause, sink);
         let worker = &self.workers[id.node.index()];
         if !worker.own.queue.is_empty() || !worker.agent.hosted.is_empty() || !worker.replicas.is_empty() {
             self.must_schedule(id.node);

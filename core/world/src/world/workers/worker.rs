@@ -295,7 +295,7 @@ impl World {
     ) {
         let lost = self.replica_at(id).filter(|replica| replica.is_killed()).and_then(|_| self.ledger().get(task));
         let remaining = lost.map_or(left.get(), |record| record.remaining);
-        self.tell(id.node, Body::Returned { task, attempt, remaining, stopped }, cause, sink);
+        self.send_report(id.node, Body::Returned { task, attempt, remaining, stopped }, cause, sink);
     }
 
     #[inline]

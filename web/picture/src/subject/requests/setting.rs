@@ -112,7 +112,12 @@ fn protection(scenario: &Scenario, lang: Lang) -> Knob {
         choices[1..4].iter_mut().for_each(|it| it.sets.push(("policies.queue".to_owned(), "fcfs".to_owned())));
     }
     choices[chosen].sets.clear();
-    Knob { label: lang.translate(Text::RequestsProtection).to_owned(), choices: choices.into(), chosen }
+    Knob {
+        label: lang.translate(Text::RequestsProtection).to_owned(),
+        choices: choices.into(),
+        chosen,
+        is_numeric: false,
+    }
 }
 
 fn propagation(scenario: &Scenario, lang: Lang) -> Knob {

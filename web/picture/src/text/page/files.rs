@@ -6,6 +6,7 @@ sections! { $ files:
     EditorTitle: "Scenario as text", "场景文本";
     InManual: "Manual: ", "用户手册：";
     AllFields: "scenario fields", "场景字段";
+    EditorDiscard: "Discard changes", "放弃修改";
     EditorHint: "The run goes on until you apply. Applying starts it again from the beginning.", "应用之前，当前运行不受影响；应用后从头开始运行。";
     Apply: "Apply", "应用";
     Cancel: "Cancel", "取消";

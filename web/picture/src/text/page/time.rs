@@ -7,6 +7,7 @@ sections! { $ time:
     ToStart: "To the start", "回到开头";
     StepBack: "Step back", "后退一步";
     Play: "Play", "播放";
+    Replay: "Replay", "重播";
     Pause: "Pause", "暂停";
     PlayPause: "Play or pause", "播放或暂停";
     Step: "Step", "前进一步";
