@@ -72,10 +72,10 @@ pub fn run(
         unchecked_optional_param_type = "Options & Limits",
         param_description = "what of it is replaced, and how far to go at most"
     )]
-    argument: JsValue,
+    given: JsValue,
 ) -> Result<JsValue, Thrown> {
     enter("run".to_owned())?;
-    let RunOptions { seed, until, set, max_events } = options(&argument)?;
+    let RunOptions { seed, until, set, max_events } = options(&given)?;
     let config = convert::scenario(&scenario, &Options { seed, until, set })?;
     let mut world = World::from_config(&config)?;
     let mut fingerprint = Fingerprint::default();
@@ -96,10 +96,10 @@ pub fn scenario(
     )]
     source: JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "Options", param_description = "what of it is replaced")]
-    argument: JsValue,
+    given: JsValue,
 ) -> Result<JsValue, Thrown> {
     enter("scenario".to_owned())?;
-    to_js(&convert::scenario(&source, &options(&argument)?)?)
+    to_js(&convert::scenario(&source, &options(&given)?)?)
 }
 
 /// Solves textbook exercises: one answer for each case, in their order. A case that cannot be solved is answered by

@@ -60,11 +60,11 @@ impl Session {
         )]
         scenario: JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "Options", param_description = "what of it is replaced")]
-        argument: JsValue,
+        given: JsValue,
     ) -> Result<Self, Thrown> {
         enter("new Session".to_owned())?;
-        let argument: Options = options(&argument)?;
-        let (inner, departure) = convert::session(&scenario, &argument)?;
+        let given: Options = options(&given)?;
+        let (inner, departure) = convert::session(&scenario, &given)?;
         Ok(Self { inner, departure })
     }
 

@@ -67,10 +67,10 @@ pub fn homework(
         unchecked_param_type = "HomeworkOptions",
         param_description = "the table of jobs, the policies, the students"
     )]
-    argument: JsValue,
+    given: JsValue,
 ) -> Result<JsValue, Thrown> {
     enter("homework".to_owned())?;
-    let homework = Homework::new(&options::<HomeworkOptions>(&argument)?).map_err(|error| Thrown::argument(&error))?;
+    let homework = Homework::new(&options::<HomeworkOptions>(&given)?).map_err(|error| Thrown::argument(&error))?;
     to_js(&HomeworkPages { sheets: homework.sheets(), answers: homework.answers() })
 }
 
@@ -83,10 +83,10 @@ pub fn grade_class(
         unchecked_param_type = "ClassOptions",
         param_description = "the text, and the teacher's own exercises"
     )]
-    argument: JsValue,
+    given: JsValue,
 ) -> Result<JsValue, Thrown> {
     enter("gradeClass".to_owned())?;
-    let ClassOptions { text, exercises, lang } = options(&argument)?;
+    let ClassOptions { text, exercises, lang } = options(&given)?;
     let read = |(text, number): (&String, usize)| {
         let place = lang.pick(format!("exercise {number}: "), format!("第 {number} 个练习："));
         Assignment::parse(text).map_err(|error| Thrown::argument(&(place + &error)))

@@ -14,7 +14,6 @@ use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
-use switchyard::scenario::Source;
 use switchyard::scenario::{Note, Step};
 use switchyard::session::{BranchId, BranchPoint, BranchView, Contrast, Deed, Session};
 use switchyard::subject::PictureKind;
@@ -227,13 +226,5 @@ impl Frame {
         self.view.over
             && self.protocols.iter().all(|lane| lane.view.over)
             && self.lanes.iter().flat_map(|lanes| lanes.iter()).all(|lane| lane.view.over)
-    }
-
-    /// True when the run ends by itself: at `until`, or with the last of its tasks.
-    pub fn has_end(&self) -> bool {
-        let session = self.session();
-        let is_endless =
-            |it: &Source| (it.arrivals.is_some() || it.think.is_some()) && it.limit.is_none() && it.end.is_none();
-        self.view.until != Time::NEVER || !session.scenario().workload.iter().any(is_endless)
     }
 }

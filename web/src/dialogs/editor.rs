@@ -125,7 +125,6 @@ impl Component for Editor {
                         <span class="soft">{ scene.translate(Text::EditorHint) }</span>
                         <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
                             onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
-                        <button class="plain" onclick={scene.on(Command::CloseDialog)}>{ scene.translate(Text::Close) }</button>
                         <button class="plain main" data-testid="apply" disabled={said != scene.translate(Text::Valid)} onclick={apply}>
                             { scene.translate(Text::Apply) }
                         </button>

@@ -197,7 +197,7 @@ fn to_end(s: &ActionContext) -> Result<Command, String> {
     let may_skip = !s.embedded && !s.has_task;
     match s.frame.known_until {
         end if s.frame.view.now < end => Ok(Command::Seek(end)),
-        _ if may_skip && s.frame.has_end() && !s.frame.at_end() => Ok(Command::SeekEnd),
+        _ if may_skip && !s.frame.at_end() => Ok(Command::SeekEnd),
         _ => refuse(s, Text::AtEnd),
     }
 }

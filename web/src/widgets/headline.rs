@@ -31,9 +31,9 @@ pub fn related(scene: &Scene) -> Html {
 /// The button beside the sentence. Without a command it is disabled.
 pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Html {
     let disabled = command.is_none();
-    let plays = matches!(command, Some(Command::Play(true))).then_some("");
+    let is_minor = matches!(command, Some(Command::Play(true) | Command::Race(_))).then_some("");
     let onclick = command.map_or_else(Callback::noop, |command| scene.on(command));
-    html! { <button class="lead-do" data-testid="lead-do" data-plays={plays} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
+    html! { <button class="lead-do" data-testid="lead-do" data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
 /// Where nothing can be crashed, policies can be compared.

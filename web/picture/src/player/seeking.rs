@@ -93,22 +93,9 @@ mod tests {
     #[test]
     fn the_end_of_a_long_run_is_reached_in_parts() {
         let mut player = Player::new(builtin::scenario("two-choices").unwrap()).unwrap();
-        assert!(player.frame().has_end());
         player.seek_end();
         assert!(player.lags() && !player.catch_up(|| true) && !player.frame().at_end());
         assert!(player.catch_up(|| false) && player.frame().at_end() && !player.playing());
-    }
-
-    #[test]
-    fn a_source_without_a_bound_has_no_end() {
-        let has_end = |source: &str, until: &str| {
-            let text =
-                format!("{{version: 1, nodes: [{{}}], workload: [{{service: {{fixed: 1s}}, {source}}}]{until}}}");
-            Player::new(switchyard::scenario::Scenario::parse(&text).unwrap()).map(|mut it| it.frame().has_end())
-        };
-        assert_eq!(has_end("arrivals: {poisson: {rate: 1}}, limit: 5", ""), Ok(true));
-        assert_eq!(has_end("arrivals: {poisson: {rate: 1}}", ", until: 9s"), Ok(true));
-        assert_eq!(has_end("arrivals: {poisson: {rate: 1}}", ""), Ok(false));
     }
 
     #[test]

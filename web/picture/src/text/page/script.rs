@@ -35,7 +35,7 @@ sections! { $ script:
     ScriptClose: "Close the editor", "关闭编辑器";
     ScriptLoading: "Loading the interpreter…", "正在加载解释器…";
     ScriptRuns: "It runs again when you stop typing.", "停止输入后会自动重新运行。";
-    ScriptRestore: "Back to the text before", "恢复替换前的内容";
+    ScriptRestore: "Restore the replaced text", "恢复替换前的内容";
     ScriptKept: "The picture shows the last version that worked.", "图中仍是上一个能运行的版本。";
     ScriptPrinted: "What the script has printed", "脚本的输出";
     ScriptPrintedCut: "Only the first 1,000 lines of a run are kept.", "每次运行只保留前 1,000 行输出。";
