@@ -132,11 +132,9 @@ impl Obstacles<'_> {
         self.pod.traits.mounts.iter().find(|mount| mount.resource.as_ref() == resource)
     }
 
-    fn names(&self, is_submission: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
-        let pods = self
-            .cluster
-            .pods()
-            .filter(|(_, bound)| is_submission(self.cluster.pod_template(bound.template), bound.node));
+    fn names(&self, is_match: &dyn Fn(&PodTemplate, NodeId) -> bool) -> String {
+        let pods =
+            self.cluster.pods().filter(|(_, bound)| is_match(self.cluster.pod_template(bound.template), bound.node));
         distinct(pods.map(|(id, _)| short_key((self.name)(id))))
     }
 }

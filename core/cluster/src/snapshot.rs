@@ -176,11 +176,11 @@ fn find(names: &[&str], asked: &str, none: Phrase) -> Result<usize, Sentence> {
     if let Some(place) = names.iter().position(|name| *name == asked) {
         return Ok(place);
     }
-    let is_submission = |name: &str| {
+    let is_match = |name: &str| {
         let (mut own, mut asked) = (name.rsplit('/'), asked.rsplit('/'));
         own.next() == asked.next() && asked.all(|part| own.any(|own| own == part))
     };
-    match &(0..names.len()).filter(|place| is_submission(names[*place])).collect::<Vec<_>>()[..] {
+    match &(0..names.len()).filter(|place| is_match(names[*place])).collect::<Vec<_>>()[..] {
         [] => Err(missing(names, asked, none)),
         [one] => Ok(*one),
         many => {

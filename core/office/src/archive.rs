@@ -49,7 +49,8 @@ pub fn is_archive(bytes: &[u8]) -> bool {
 
 /// The part by which an office document is known.
 pub(crate) fn office_part(bytes: &[u8]) -> Option<&'static str> {
-    let archive = ZipArchive::new(Cursor::new(bytes.starts_with(b"PK").then_some(bytes)?)).ok()?;
+    let is_zip = bytes.starts_with(b"PK") && bytes.len() <= ARCHIVE_MAX;
+    let archive = ZipArchive::new(Cursor::new(is_zip.then_some(bytes)?)).ok()?;
     let parts = ["xl/workbook.xml", "[Content_Types].xml", "META-INF/manifest.xml"];
     parts.into_iter().find(|part| archive.index_for_name(part).is_some())
 }

@@ -262,7 +262,7 @@ fn started(id: u8, current_term: Term, log: Entries<()>) -> Server {
 
 /// Delivers what `passes`, in the order in which it was sent, until nothing is on the way. No other message is delivered.
 fn settle(servers: &mut [Server], out: &mut Outbox<Server>, passes: fn(&Message) -> bool) {
-    let mut leadership_changes = std::collections::VecDeque::new();
+    let mut in_flight = std::collections::VecDeque::new();
     let mut from = ReplicaId(0);
     loop {
         for effect in out.drain() {
@@ -270,10 +270,10 @@ fn settle(servers: &mut [Server], out: &mut Outbox<Server>, passes: fn(&Message)
                 && to.index() < servers.len()
                 && passes(&message)
             {
-                leadership_changes.push_back((from, to, message));
+                in_flight.push_back((from, to, message));
             }
         }
-        let Some((sender, to, message)) = leadership_changes.pop_front() else { return };
+        let Some((sender, to, message)) = in_flight.pop_front() else { return };
         servers[to.index()].on_message(sender, message, out);
         from = to;
     }

@@ -1,13 +1,13 @@
 //! `switchyard verify-code`: replays a completion code or a run's link, and grades it.
 
 use super::output;
-use anyhow::{Context as _, Error, Result, bail};
+use anyhow::{Context as _, Error, Result, anyhow, bail};
 use clap::Args;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
-use switchyard::exercise::{self, Assignment, Exercise, Grade, Replayed, Solved};
+use switchyard::exercise::{self, Assignment, Exercise, Grade, Refused, Replayed, Solved};
 use switchyard::link;
 
 #[derive(Args)]
@@ -35,8 +35,7 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let Solved { exercise, inputs, grade, replayed } = match (&own, exercise::name_in(text)) {
-        (Some(own), Some(name)) if name != own.name() => bail!("the code is for {name:.40}, not for {}", own.name()),
-        (Some(own), _) => own.verify(text)?,
+        (Some(own), _) => own.verify(text).map_err(|refused| explain(refused, own.name()))?,
         (None, Some(name)) if name.starts_with("own-") => {
             bail!("the code is for a teacher's own exercise: give --exercise")
         }
@@ -117,4 +116,12 @@ fn write_grade(exercise: &Exercise, grade: &Grade, out: &mut dyn Write) -> Resul
         writeln!(out, "  end    {}: {}", sentence.text(), if *holds { "yes" } else { "no" })?;
     }
     Ok(())
+}
+
+/// Why a code does not hold for the exercise `expected`, to which every other exercise is unknown.
+pub(super) fn explain(refused: Refused, expected: &str) -> Error {
+    match refused {
+        Refused::Unknown(name) => anyhow!("the code is for {name}, not for {expected}"),
+        other => other.into(),
+    }
 }

@@ -180,6 +180,16 @@ fn an_archive_that_is_too_large_or_leaves_its_folder_is_refused() {
 }
 
 #[test]
+fn one_archive_that_is_too_large_leaves_the_other_students_their_grades() {
+    let folder = folder("large", &[("all/a.rhai", RIGHT), ("all/b.zip", b"PK\x03\x04"), ("all/c.rhai", RIGHT)]);
+    let large = folder.join("all/b.zip");
+    fs::File::options().write(true).open(&large).unwrap().set_len(500_000_001).unwrap();
+    let (rows, _) = grades(&folder, "write-shortest all", &["state", "failure"]);
+    fs::remove_file(large).unwrap();
+    assert_eq!(rows, ["graded|", "not read|the archive has more than 500 MB", "graded|"]);
+}
+
+#[test]
 fn a_guard_earns_nothing_by_itself() {
     let start = Assignment::builtin("write-turns").unwrap().coding().unwrap().start();
     let folder = folder("guard", &[("start.rhai", start.source().as_bytes())]);

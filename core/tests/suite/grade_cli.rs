@@ -114,6 +114,8 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
         ("queues", &run(&[]), 3, "does not reach every goal\n    #"),
         ("queues", &code[..code.len() - 2], 3, "were changed"),
         ("turns", &code, 3, "the code is for queues, not for turns"),
+        ("turns", &clocks, 3, "the code is for clocks, not for turns"),
+        ("quorums", &code, 3, "the code is for queues, not for quorums"),
         ("quorums", &clocks, 3, "the code is for clocks, not for quorums"),
         ("write-queues", &code, 3, "this is a completion code"),
         ("write-queues", &run(&[]), 3, "has no queue script"),

@@ -34,8 +34,8 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     let server = Server::start(&dist, port)?;
     let address = server.address();
     let state = sources::state(root, sources::SITE)?;
-    let assignment_of = fs::read_to_string(sources::stamp(root)).unwrap_or_default();
-    if !watch && assignment_of == state && dist.join("index.html").is_file() {
+    let built_from = fs::read_to_string(sources::stamp(root)).unwrap_or_default();
+    if !watch && built_from == state && dist.join("index.html").is_file() {
         println!("\nSwitchyard is at {address} (Ctrl-C stops it)");
         show(&address, open);
         park();

@@ -234,14 +234,15 @@ impl Assignment {
         code::code_named(&self.name, &self.exercise, self.student(), inputs)
     }
 
-    /// Replays a code of this exercise.
+    /// Replays a code of this exercise, or of an earlier version of a built-in one.
     ///
     /// # Errors
     /// Why it is no proof; the code of another exercise is [`Refused::Unknown`], and so is any for a prediction or a code
     /// exercise.
     pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
         let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
-        code::verify_among(text, |name| (name == self.name && self.has_codes()).then(rules))
+        let earlier = |name: &str| code::named(name).filter(|(of, _)| !self.is_own() && of.key == self.exercise.key);
+        code::verify_among(text, |name| if name == self.name { self.has_codes().then(rules) } else { earlier(name) })
     }
 }
 

@@ -144,7 +144,7 @@ pub(super) fn code_named(
 }
 
 /// The version of an exercise that a code names, with its students' seeds.
-fn named(name: &str) -> Option<(Exercise, Vec<u64>)> {
+pub(super) fn named(name: &str) -> Option<(Exercise, Vec<u64>)> {
     let later = |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|it| *it > 1)?));
     let (key, version) = name.rsplit_once('-').and_then(later).unwrap_or_else(|| (name.to_owned(), 1));
     released::version(&key, version)

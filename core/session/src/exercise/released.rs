@@ -8,8 +8,8 @@
 use super::{EXERCISES, Exercise, ExerciseFile};
 use crate::builtin;
 
-/// An exercise of a release: its key, its version, its text, and that of its scenario if it names one.
-type Released = (&'static str, u32, &'static str, &'static [&'static str]);
+/// An exercise of a release: its key, its version, its text, and the key and text of its scenario if it names one.
+type Released = (&'static str, u32, &'static str, &'static [(&'static str, &'static str)]);
 
 macro_rules! released {
     ($($version:literal $key:literal $($scenario:literal)?),+ $(,)?) => {
@@ -18,7 +18,10 @@ macro_rules! released {
             $key,
             $version,
             switchyard_base::static_text!("learn/exercises/released/", $version, "/", $key, ".yaml"),
-            &[$(switchyard_base::static_text!("learn/exercises/released/", $version, "/scenarios/", $scenario, ".yaml"))?],
+            &[$((
+                $scenario,
+                switchyard_base::static_text!("learn/exercises/released/", $version, "/scenarios/", $scenario, ".yaml"),
+            ))?],
         )),+];
     };
 }
@@ -39,7 +42,7 @@ released! {
 
 /// Every version that was released, with its students' seeds.
 pub(super) fn all() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
-    RELEASED.iter().map(open)
+    RELEASED.iter().map(|(key, _, text, scenarios)| read(key, text, scenarios))
 }
 
 /// The present version of every exercise, likewise.
@@ -49,8 +52,8 @@ pub(super) fn present() -> impl Iterator<Item = (Exercise, Vec<u64>)> {
 
 /// This version of an exercise, with its students' seeds; the present one when it was not released yet.
 pub(super) fn version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
-    if let Some(released) = RELEASED.iter().find(|(known, of, ..)| (*known, *of) == (key, version)) {
-        return Some(open(released));
+    if let Some((key, _, text, scenarios)) = RELEASED.iter().find(|(known, of, ..)| (*known, *of) == (key, version)) {
+        return Some(read(key, text, scenarios));
     }
     let (key, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
     Some(read(key, text, builtin::SCENARIOS)).filter(|(present, _)| present.version == version)
@@ -59,14 +62,6 @@ pub(super) fn version(key: &str, version: u32) -> Option<(Exercise, Vec<u64>)> {
 fn read(key: &'static str, text: &str, scenarios: &[(&str, &str)]) -> (Exercise, Vec<u64>) {
     let rules = |file: ExerciseFile| Ok((file.rules(key, scenarios)?, file.student_seeds));
     ExerciseFile::parse(text).and_then(rules).expect("a test reads every exercise")
-}
-
-fn open((key, _, text, scenario): &Released) -> (Exercise, Vec<u64>) {
-    let scenario = scenario.first().copied().unwrap_or_default();
-    let rules = |file: ExerciseFile| {
-        Ok((file.rules(key, &[(file.scenario.as_str().unwrap_or_default(), scenario)])?, file.student_seeds))
-    };
-    ExerciseFile::parse(text).and_then(rules).expect("a test reads every released exercise")
 }
 
 #[cfg(test)]

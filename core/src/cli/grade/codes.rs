@@ -2,10 +2,12 @@
 
 use super::submissions::{link_in, text};
 use super::{Attempt, Grader, Mark, Work};
+use crate::cli::verify::explain;
 use anyhow::{Result, anyhow, ensure};
 use switchyard::class::codes;
 use switchyard::clock::Time;
 use switchyard::exercise::{self, Assignment, Refused, puzzle};
+use switchyard::hint;
 use switchyard::link::{self, Link};
 
 const TEST: &str = "The exercise is solved";
@@ -39,12 +41,7 @@ impl<'a> Codes<'a> {
     }
 
     fn verify(&self, code: &str) -> Result<()> {
-        if !self.assignment.is_own() {
-            // A code of an earlier version of the exercise holds too.
-            return check_name(exercise::verify(code)?.exercise.key, self.assignment.exercise().key);
-        }
-        check_name(exercise::name_in(code).unwrap_or_default(), self.assignment.name())?;
-        Ok(self.assignment.verify(code).map(drop)?)
+        self.assignment.verify(code).map(drop).map_err(|refused| explain(refused, self.assignment.name()))
     }
 }
 
@@ -70,6 +67,15 @@ impl Grader for Codes<'_> {
 /// A lesson's puzzle, by its key.
 pub struct Puzzle(pub &'static str);
 
+impl Puzzle {
+    fn verify(&self, code: &str) -> Result<()> {
+        match exercise::name_in(code).filter(|name| *name != self.0) {
+            Some(other) => Err(explain(Refused::Unknown(hint::short(other)), self.0)),
+            None => Ok(puzzle::verify(code).map(drop)?),
+        }
+    }
+}
+
 impl Grader for Puzzle {
     fn tests(&self) -> Vec<String> {
         vec![TEST.to_owned()]
@@ -80,7 +86,7 @@ impl Grader for Puzzle {
     }
 
     fn grade(&self, attempt: &Attempt) -> Result<Work> {
-        let work = best_code(&text(attempt.file)?, attempt, |code| check_name(puzzle::verify(code)?, self.0))?;
+        let work = best_code(&text(attempt.file)?, attempt, |code| self.verify(code))?;
         // A puzzle has a handful of solutions, so its codes are equal in any class.
         Ok(Work { content: String::new(), ..work })
     }
@@ -104,11 +110,6 @@ fn best_code(text: &str, attempt: &Attempt, verify: impl Fn(&str) -> Result<()>)
     }
     ensure!(damaged.is_empty(), Refused::Changed);
     Ok(work)
-}
-
-fn check_name(found: &str, expected: &str) -> Result<()> {
-    ensure!(found == expected, "the code is for {found:.40}, not for {expected}");
-    Ok(())
 }
 
 fn solved() -> Mark {

@@ -28,7 +28,9 @@ fn files(path: &str) -> Result<Vec<File>> {
     {
         let entry = entry?;
         let bytes = read(entry.path()).map_err(|error| format!("{error:#}"));
-        budget.take(1, bytes.as_ref().map_or(0, Vec::len) as u64).context("the folder is refused")?;
+        // An archive counts with what it unpacks to, so one that is too large leaves the other students alone.
+        let size = bytes.as_ref().ok().filter(|bytes| !is_archive(bytes)).map_or(0, Vec::len);
+        budget.take(1, size as u64).context("the folder is refused")?;
         files.extend(budget.expand(File { path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"), bytes }));
     }
     ensure!(!files.is_empty(), "it holds no file");
