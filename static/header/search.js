@@ -95,22 +95,47 @@ function score(entry, patterns) {
 }
 
 /**
- * The best section of each page that has all the words, in the page's language; in the other one if there is none.
+ * The word itself if the site has it; else the most frequent word that is one typo away, if there is one.
+ * @param {string} word
+ * @param {Entry[]} all
+ */
+function corrected(word, all) {
+  const exact = new RegExp(pattern(word));
+  if (!/^[a-z]{4,30}$/.test(word) || all.some((entry) => exact.test(entry.all))) return word;
+  const edits = [...word].flatMap((letter, index) => {
+    const [before, after] = [word.slice(0, index), word.slice(index + 1)];
+    return [`${before}[a-z]?${after}`, `${before}[a-z]${letter}${after}`, `${before}${after.slice(0, 1)}${letter}${after.slice(1)}`];
+  });
+  const near = new RegExp(`\\b(?:${edits.join("|")})\\b`, "g");
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const found of all.flatMap((entry) => entry.all.match(near) ?? [])) counts.set(found, (counts.get(found) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0] ?? word;
+}
+
+/**
+ * The best section of each page that has all the words, in the page's language; in the other one if there is none; else with typos
+ * corrected.
  * @param {string} query
  * @returns {Promise<Hit[]>}
  */
 export async function find(query) {
-  const patterns = wordsOf(query).map((word) => new RegExp(pattern(word), "g"));
-  const within = async (/** @type {Language} */ language) => {
+  const words = wordsOf(query);
+  const within = async (/** @type {Language} */ language, spellings = words) => {
+    const patterns = spellings.map((word) => new RegExp(pattern(word), "g"));
     const scored = (await entries(language)).map((entry) => ({ entry, points: score(entry, patterns) }));
     const best = scored.filter(({ points }) => points > 0).sort((a, b) => b.points - a.points).map(({ entry }) => entry);
+    // Something to run is always in sight.
+    const runnable = best.findIndex((entry) => entry.href.includes("/play/#"));
+    if (runnable > 2) best.splice(2, 0, ...best.splice(runnable, 1));
     const pages = best.map((entry) => entry.href.replace(/\.html#.*/, ".html"));
     return best.filter((_, place) => pages.indexOf(pages[place]) === place).slice(0, HITS_MAX);
   };
   // The English glossary has Chinese terms, and would be the only result for them.
   const own = /\p{Script=Han}/u.test(query) ? "zh" : languageOf(document.documentElement.lang);
   let found = await within(own);
-  if (!found.length && patterns.length) found = await within(own === "zh" ? "en" : "zh").catch(() => []);
+  if (!found.length && words.length) found = await within(own === "zh" ? "en" : "zh").catch(() => []);
+  if (!found.length) found = await entries(own).then((all) => within(own, words.map((word) => corrected(word, all))));
   return found.map(({ href, kind, page, title, text }) => ({ href, kind, title: title ? `${page} › ${title}` : page, text }));
 }
 

@@ -24,6 +24,9 @@
 const base = new URL("./", import.meta.url);
 const passed = ["exercise", "student", "views", "at", "autoplay", "controls", "theme", "language"];
 const PATIENCE = 20_000;
+// The slides of reveal.js, which Quarto uses too, and of Marp.
+const SLIDES = ".reveal .slides section, svg[data-marpit-svg] section, .marpit > section";
+const SLIDE_KEYS = { PageUp: 33, PageDown: 34, ArrowLeft: 37, ArrowRight: 39 };
 const words = {
   en: { start: "Start the figure", solve: "Start the exercise", starting: "Starting …", failed: "The figure does not run here: ", frame: "Switchyard: a simulated cluster",
     blocked: "this page's content security policy forbids frames from there",
@@ -48,6 +51,20 @@ p { font: 14px/1.5 system-ui, sans-serif; margin: 8px 0; }
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(style);
 
+// What else may change the page's colours, or show another slide.
+const changes = [[matchMedia("(prefers-color-scheme: dark)"), "change"], [document, "transitionend"], [document, "slidechanged"]];
+
+// Light text means a dark page, whatever tool made it. A canvas reads every notation of a colour.
+let pen;
+const themeAround = (element) => {
+  pen ??= document.createElement("canvas").getContext("2d", { willReadFrequently: true });
+  pen.clearRect(0, 0, 1, 1);
+  pen.fillStyle = getComputedStyle(element).color;
+  pen.fillRect(0, 0, 1, 1);
+  const [red, green, blue] = pen.getImageData(0, 0, 1, 1).data;
+  return 0.3 * red + 0.59 * green + 0.11 * blue > 140 ? "dark" : "light";
+};
+
 class SwitchyardFigure extends HTMLElement {
   static observedAttributes = ["scenario", "height", "consistency", ...passed];
   // Style sheets see one state: the attribute `running`, and `:state(running)`.
@@ -61,6 +78,9 @@ class SwitchyardFigure extends HTMLElement {
   #patience;
   // Where the frame speaks from: its host may redirect to another name of itself.
   #origin;
+  #theme;
+  #wanted;
+  #watcher = new MutationObserver(() => this.#follow());
 
   connectedCallback() {
     const outside = this.getRootNode().host ?? this;
@@ -80,6 +100,9 @@ class SwitchyardFigure extends HTMLElement {
     this.#parts.start.textContent = this.#invitation();
     addEventListener("message", this.#hear);
     document.addEventListener("securitypolicyviolation", this.#barred);
+    // A page's dark switch sets an attribute of its root or its body.
+    for (const root of [document.documentElement, document.body]) this.#watcher.observe(root, { attributes: true });
+    for (const [target, type] of changes) target.addEventListener(type, this.#follow);
     if (this.#is("autoplay")) {
       this.#sight = new IntersectionObserver((seen) => {
         if (seen.some((entry) => entry.isIntersecting)) this.#try();
@@ -91,6 +114,8 @@ class SwitchyardFigure extends HTMLElement {
   disconnectedCallback() {
     removeEventListener("message", this.#hear);
     document.removeEventListener("securitypolicyviolation", this.#barred);
+    this.#watcher.disconnect();
+    for (const [target, type] of changes) target.removeEventListener(type, this.#follow);
     this.#stop();
   }
 
@@ -174,15 +199,57 @@ class SwitchyardFigure extends HTMLElement {
   async #address() {
     const asked = new URLSearchParams();
     for (const name of passed) if (this.hasAttribute(name)) asked.set(name, this.getAttribute(name));
+    this.#theme = this.getAttribute("theme") || themeAround(this);
+    asked.set("theme", this.#theme);
+    if (this.#slide()) asked.set("slide", "");
     const scenario = await this.#text("scenario");
     if (asked.has("exercise")) asked.set("exercise", await this.#text("exercise"));
-    if (["operations", "messages"].includes(asked.get("views"))) {
+    if (this.#isOfLaboratory()) {
       const query = new URLSearchParams({ embed: "", view: asked.get("views"), language: this.words === words.zh ? "zh" : "en" });
-      for (const name of ["theme", "consistency"]) if (this.hasAttribute(name)) query.set(name, this.getAttribute(name));
+      query.set("theme", this.#theme);
+      if (this.hasAttribute("consistency")) query.set("consistency", this.getAttribute("consistency"));
       return `${new URL("lab/", base)}?${query}#${encodeURIComponent(scenario)}`;
     }
     if (scenario) asked.set("scenario", scenario);
     return `${new URL("embed/", base)}#${asked}`;
+  }
+
+  #isOfLaboratory() {
+    return ["operations", "messages"].includes(this.getAttribute("views"));
+  }
+
+  #slide() {
+    return (this.getRootNode().host ?? this).closest(SLIDES);
+  }
+
+  // The height that the rest of its slide leaves. A slide is scaled to the window, and has no height while it is hidden.
+  #room() {
+    const slide = this.#slide();
+    if (!slide?.offsetHeight || !this.hasAttribute("running")) return Infinity;
+    const content = document.createRange();
+    content.selectNodeContents(slide);
+    const scale = slide.getBoundingClientRect().height / slide.offsetHeight;
+    const others = (content.getBoundingClientRect().height - this.#frame.getBoundingClientRect().height) / scale;
+    const { paddingTop, paddingBottom } = getComputedStyle(slide);
+    return (slide.closest(".slides") ?? slide).clientHeight - parseFloat(paddingTop) - parseFloat(paddingBottom) - others - 24;
+  }
+
+  #follow = () => {
+    if (!this.hasAttribute("running")) return;
+    if (this.#slide()) this.#rise();
+    if (this.hasAttribute("theme") || this.#theme === themeAround(this)) return;
+    this.#theme = themeAround(this);
+    // No time passes in a figure of the laboratory, so it loses nothing by starting again.
+    if (this.#isOfLaboratory()) this.attributeChangedCallback("theme", "", this.#theme);
+    else this.#order("theme", this.#theme).catch(() => {});
+  };
+
+  // The slide's own listener gets the key, and the focus with it.
+  #press(key) {
+    if (!this.#slide() || !Object.hasOwn(SLIDE_KEYS, key)) return;
+    this.#frame.blur();
+    focus();
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key, keyCode: SLIDE_KEYS[key], bubbles: true, cancelable: true }));
   }
 
   #show() {
@@ -191,6 +258,7 @@ class SwitchyardFigure extends HTMLElement {
     this.#parts.start.hidden = this.#parts.still.hidden = true;
     this.#mark(true);
     if (held) this.#frame.focus();
+    this.#follow();
   }
 
   #mark(running) {
@@ -203,9 +271,14 @@ class SwitchyardFigure extends HTMLElement {
     return this.hasAttribute(name) && !["false", "0", "no"].includes(this.getAttribute(name));
   }
 
-  #rise(wanted = 480) {
+  #rise(wanted = this.#wanted ?? 480) {
+    this.#wanted = wanted;
     const fixed = parseInt(this.getAttribute("height"), 10);
-    this.#frame.style.height = `${Math.min(Math.max(fixed || wanted, 120), 4000)}px`;
+    const height = `${Math.min(Math.max(fixed || Math.floor(Math.min(wanted, Math.max(this.#room(), 280))), 120), 4000)}px`;
+    if (height === this.#frame.style.height) return;
+    this.#frame.style.height = height;
+    // reveal.js centres a slide anew on this event.
+    if (this.#slide()) dispatchEvent(new Event("resize"));
   }
 
   #hear = ({ source, origin, data }) => {
@@ -233,6 +306,8 @@ class SwitchyardFigure extends HTMLElement {
         return this.#rise(Number(data.height) || undefined);
       case "event":
         return data.lines.trim().split("\n").forEach((line) => tell("event", read(line)));
+      case "key":
+        return this.#press(data.key);
       case "solved":
         return tell("solved", { code: data.code, script: data.script });
       case "error":

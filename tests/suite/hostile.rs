@@ -258,7 +258,7 @@ fn obeyed(messages: Vec<(String, String)>) -> Result<Outcome, TestCaseError> {
                 player.seek(to.min(Time(500_000)));
                 Outcome::Valid
             }
-            Ok(Order::Play | Order::Pause | Order::Reset | Order::State) => Outcome::Valid,
+            Ok(Order::Play | Order::Pause | Order::Reset | Order::State | Order::Theme(_)) => Outcome::Valid,
             Err(error) => refused(&error)?,
         };
     }

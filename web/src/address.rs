@@ -27,6 +27,11 @@ pub fn asks_for_student() -> bool {
     parameter("student").is_some_and(|id| id.is_empty())
 }
 
+/// True for a figure on a slide.
+pub fn is_on_slide() -> bool {
+    is_embedded() && parameter("slide").is_some()
+}
+
 /// The id that completion codes carry: that of the address, or the typed one if the address asks for it; else empty.
 pub fn student() -> String {
     if asks_for_student() { browser::stored(STUDENT) } else { parameter("student") }.unwrap_or_default()

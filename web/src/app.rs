@@ -87,6 +87,8 @@ const PANELS_SHARE: f64 = 6.0;
 const PANELS_SLOWEST_MS: f64 = 500.0;
 /// Simulating may use this much of a frame, in milliseconds; the rest is for drawing.
 const SIMULATING_MS: f64 = 8.0;
+/// ... and computing ahead this much, where its result is waited for.
+const AWAITED_MS: f64 = 32.0;
 
 /// What reaches the root.
 pub enum Msg {
@@ -215,6 +217,7 @@ impl Component for App {
             player.set_playing(false);
         }
         player.set_easing(ui.eased(), ui.has_growing_timeline(), ui.present.is_some());
+        player.look_ahead(ui.looks_ahead());
         let frame = player.frame();
         let embedded = ui.embed.is_some();
         let app = Self {
@@ -279,9 +282,9 @@ impl Component for App {
                 return false;
             }
             Msg::Address => {
-                // Not while time passes: the next stop writes it.
+                // Not while time passes: the next stop writes it. A knob is kept over a reload at once.
                 // Nor over what the user wrote there since: that is about to be followed.
-                if !self.player.playing() && address::fragment() == self.written {
+                if (!self.player.playing() || self.ui.turned.is_some()) && address::fragment() == self.written {
                     // A run too long for a link leaves the bar empty.
                     let _ = self.write_address();
                 }
@@ -330,6 +333,7 @@ impl Component for App {
         self.drawing_ms = browser::now_ms();
         let branch = self.frame.branch;
         self.player.set_easing(self.ui.eased(), self.ui.has_growing_timeline(), self.ui.present.is_some());
+        self.player.look_ahead(self.ui.looks_ahead());
         self.frame = self.player.frame();
         if self.frame.branch != branch {
             // Another history: what was picked may be another event there.
@@ -409,7 +413,7 @@ impl Component for App {
             },
         };
         html! {
-            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
+            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
                 { notice(&scene) }{ halt(&scene) }{ notes::bar(&scene) }
@@ -486,14 +490,15 @@ impl App {
             self.last_us = None;
             // Lanes that come nearer are shown when they are there.
             let arrived = self.player.lags() && self.player.catch_up(enough);
-            if arrived {
+            let is_foreseen = self.work_ahead();
+            if arrived || is_foreseen {
                 self.frame = self.player.frame();
                 if let Some(departed) = self.player.take_departure() {
                     self.ui_mut().banner = Some(crate::state::share::departure_banner(self.ui.lang, &departed));
                 }
             }
             self.beat();
-            return arrived;
+            return arrived || is_foreseen;
         }
         let now_us = (ms * 1_000.0) as u64;
         let elapsed = now_us.saturating_sub(self.last_us.unwrap_or(now_us));
@@ -510,7 +515,7 @@ impl App {
                 self.paint_lanes(&document, false);
             }
         }
-        let due = ms - self.panels_ms >= self.resting_ms || !self.player.playing();
+        let due = self.work_ahead() || ms - self.panels_ms >= self.resting_ms || !self.player.playing();
         if due {
             self.panels_ms = ms;
             self.drawing_ms = browser::now_ms();
@@ -531,6 +536,15 @@ impl App {
         due
     }
 
+    /// Computes ahead for a part of a frame; true when the end has just become known.
+    fn work_ahead(&mut self) -> bool {
+        let began = browser::now_ms();
+        // A paused run draws nothing meanwhile, and a turned knob waits for its result.
+        let is_awaited = !self.player.playing() || self.ui.turned.is_some();
+        let budget_ms = if is_awaited { AWAITED_MS } else { SIMULATING_MS };
+        self.player.work_ahead(|| browser::now_ms() - began > budget_ms)
+    }
+
     /// Draws the picture between two drawings of the page, in at most half of the time.
     fn move_picture(&mut self) {
         let began = browser::now_ms();
@@ -540,14 +554,14 @@ impl App {
         self.picture_ms = began + 2.0 * (browser::now_ms() - began);
     }
 
-    /// Asks for the next animation frame while time passes, and while lanes catch up.
+    /// Asks for the next animation frame while time passes, while lanes catch up, and while the run is computed ahead.
     fn beat(&mut self) {
         if self.player.playing() {
             self.pulse.request();
             return;
         }
         self.last_us = None;
-        if self.player.lags() {
+        if self.player.lags() || self.player.is_looking_ahead() {
             self.pulse.request();
         }
     }
@@ -630,6 +644,7 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let leaving = EventListener::new(&window, "switchyard-reload", move |_| link.send_message(Msg::Reloading));
     let mut all = vec![keys, hiding, address, leaving];
     all.extend(embedded.then(|| embedding::listener(cx)).flatten());
+    all.extend(address::is_on_slide().then(|| keyboard::pass_to_slide(&document)));
     all
 }
 

@@ -3,7 +3,8 @@
 pub mod save;
 
 pub use switchyard_browser::{
-    Resizing, copy, document, focus_first, forget, is_dark, prefers_reduced_motion, read, root, store, stored, window,
+    Resizing, copy, document, focus_first, forget, is_dark, prefers_reduced_motion, read, root, store, stored,
+    try_store, window,
 };
 
 use gloo_timers::callback::Timeout;
@@ -140,6 +141,11 @@ pub fn height() -> f64 {
 pub fn is_wide() -> bool {
     let width = window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
     width.unwrap_or(WIDE) >= WIDE
+}
+
+/// True where inspector and panels share a drawer, as in `drawer.css`.
+pub fn has_drawer() -> bool {
+    width() >= 1024.0 && height() < 800.0
 }
 
 /// The text of a file of the site.

@@ -1,4 +1,5 @@
-//! The panels under the stage, behind one strip of tabs. On a phone the strip also leads to the stage and the inspector.
+//! The panels, behind one strip of tabs: under the stage, or in a low window in a drawer that they share with the inspector.
+//! On a phone the strip also leads to the stage.
 
 mod events;
 pub mod gantt;
@@ -42,6 +43,8 @@ pub fn panels(scene: &Scene) -> Html {
                     { for tabs(scene).iter().map(|tab| tab_button(scene, *tab)) }
                 </div>
                 if ui.layout.wide { { pin(scene) } }
+                <button class="plain square widen" data-testid="widen" title={scene.translate(Text::PanelWiden)} aria-label={scene.translate(Text::PanelWiden)}
+                    aria-pressed={ui.has_wide_panel.to_string()} onclick={scene.on(Command::WidenPanel(!ui.has_wide_panel))}>{ icon("widen") }</button>
             </div>
             <div class={classes!("pair", beside.map(|_| "two"))}>
                 <div class="panel" role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", ui.tab.key())}>{ body(scene, ui.tab) }</div>

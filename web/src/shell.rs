@@ -4,6 +4,7 @@ pub mod topbar;
 pub mod headline;
 pub mod transport;
 pub mod tooltip;
+pub mod marks;
 pub mod offer;
 pub mod announcer;
 pub mod keyboard;

@@ -11,6 +11,7 @@ pub mod draft;
 pub mod dialog;
 pub mod glossary;
 pub mod knob;
+pub mod next;
 pub mod notes;
 pub mod script;
 pub mod mirror;

@@ -74,6 +74,7 @@ impl Source<'_> {
             _ if line.starts_with("def ") => {
                 said("this is Rhai, not Python: a function is written fn name(arguments) { ... }")
             }
+            _ if line.starts_with("function ") => said("a function begins with fn").fixing("function", Some("fn")),
             (_, Some((python, rhai))) => said("this is Rhai, not Python").fixing(python, Some(rhai)),
             _ if line.ends_with(':') || is_at_colon => {
                 said("this is Rhai, not Python: a block stands in { } and not after a colon")

@@ -14,6 +14,6 @@ mod worker;
 pub use document::{Resizing, document, element, error_message, focus_first, root, window};
 pub use save::{copy, download};
 pub use site::{encode_clip, hand_over, search};
-pub use storage::{forget, store, stored};
+pub use storage::{forget, store, stored, try_store};
 pub use theme::{is_dark, matches_media, prefers_reduced_motion};
 pub use worker::Worker;

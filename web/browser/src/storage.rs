@@ -10,9 +10,12 @@ pub fn stored(key: &str) -> Option<String> {
 
 /// Stores `value`; a browser that does not allow it forgets.
 pub fn store(key: &str, value: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(&format!("switchyard.{key}"), value);
-    }
+    try_store(key, value);
+}
+
+/// The same; false when it was not stored.
+pub fn try_store(key: &str, value: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(&format!("switchyard.{key}"), value).is_ok())
 }
 
 /// Forgets what was stored under `key`.

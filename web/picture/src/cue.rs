@@ -65,7 +65,7 @@ pub struct Cues {
 const TASKS: usize = 24;
 
 /// True for an exercise in scheduling: a few tasks that are listed one by one, and a few processors.
-fn is_exercise(scenario: &Scenario) -> bool {
+pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
     let tasks = scenario.workload.iter().map(|source| source.tasks.len());
     let listed = scenario.workload.iter().all(|source| !source.tasks.is_empty());
     listed && (2..=TASKS).contains(&tasks.sum())

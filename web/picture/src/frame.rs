@@ -58,7 +58,7 @@ pub struct Moment {
     pub playing: bool,
     /// How fast.
     pub speed: Speed,
-    /// How fast it was told to be: around an election, time slows down by itself.
+    /// How fast it was told to be: time slows down around an election, and hurries through a quiet stretch.
     pub chosen_speed: Speed,
     /// True when this computer is slower than `speed` asks.
     pub behind: bool,
@@ -88,6 +88,10 @@ pub struct Moment {
     pub protocols: Vec<Frame>,
     /// The cues of the run, while it is presented.
     pub cues: Option<Cues>,
+    /// The end of this run, once it was computed ahead.
+    pub ending: Option<Frame>,
+    /// The end of the run before its knob was turned, while nothing else sets the two apart.
+    pub baseline: Option<Frame>,
     pub(crate) session: Rc<RefCell<Session>>,
 }
 
@@ -107,6 +111,8 @@ impl Moment {
             lanes: None,
             protocols: Vec::new(),
             cues: None,
+            ending: None,
+            baseline: None,
             session: Rc::clone(&self.session),
             ..*self
         }

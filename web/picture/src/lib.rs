@@ -11,7 +11,7 @@
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`verbs`], [`library`], [`caret`] | colour themes; the table of verbs with their keys; the sources of scenarios |
-//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`race`] | quorum checks; playback speed; roles, event density and cues, read incrementally from the trace; the runs of a race |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`causes`], [`race`] | quorum checks; playback speed; roles, event density and cues, read incrementally from the trace; the causes of a violation; the runs of a race |
 //! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | the reader's own policy: colours and edits of its source, samples to run it in, its rivals |
@@ -37,6 +37,7 @@ pub mod speed;
 pub mod term_history;
 pub mod timeline;
 pub mod cue;
+pub mod causes;
 pub mod race;
 pub mod frame;
 pub mod scan;

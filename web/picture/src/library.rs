@@ -3,7 +3,7 @@
 //! Reading happens before anything of the running simulation is touched; what cannot be read is a [`OpenError`] with its
 //! place.
 
-use crate::text::{Lang, Text, TranslateError as _};
+use crate::text::{GROUPS, Lang, Text, TranslateError as _, scenario_group};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use switchyard::builtin::{self, TITLES};
@@ -53,6 +53,12 @@ pub fn builtin(place: usize) -> Option<Scenario> {
 pub fn index_of(scenario: &Scenario) -> Option<usize> {
     let key = builtin::origin_of(scenario)?;
     TITLES.iter().position(|(known, _)| *known == key)
+}
+
+/// The built-in scenario that follows one in the chooser.
+pub fn next(index: usize) -> Option<usize> {
+    let of_group = |group| builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
+    GROUPS.into_iter().flat_map(of_group).map(|(index, _)| index).skip_while(|other| *other != index).nth(1)
 }
 
 /// How many workers this scenario has, where the page can count them.

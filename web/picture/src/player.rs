@@ -3,8 +3,10 @@
 //! It knows no browser. Real time comes in through [`Player::pass`], together with a clock that says when enough of the
 //! frame was spent, so that a run too fast for this computer becomes slower instead of freezing the page.
 
+mod ahead;
 mod cues;
 mod easing;
+mod hurry;
 mod notes;
 mod past;
 mod protocols;
@@ -16,6 +18,7 @@ use crate::race::{Choice, Lanes};
 use crate::speed::{Speed, TimeRemainder};
 use crate::ticks;
 use crate::timeline::Timeline;
+use ahead::Lookahead;
 use easing::Easing;
 use notes::Notes;
 use protocols::Protocols;
@@ -45,6 +48,8 @@ pub struct Player {
     notes: Notes,
     playing: bool,
     speed: Speed,
+    /// True when the reader has chosen the speed of this run.
+    is_speed_chosen: bool,
     easing: Easing,
     /// True when the timeline grows with what has happened.
     grows: bool,
@@ -68,6 +73,9 @@ pub struct Player {
     seek_target: Option<Time>,
     /// What the link that it was opened from says of its moment, until that is compared.
     claim: Option<seeking::Claim>,
+    /// This run, and the one before its knob was turned, computed ahead.
+    ahead: Option<Lookahead>,
+    baseline: Option<Lookahead>,
 }
 
 impl Player {
@@ -92,6 +100,7 @@ impl Player {
             notes: Notes::default(),
             playing: true,
             speed,
+            is_speed_chosen: false,
             easing: Easing::default(),
             grows: false,
             carry: TimeRemainder::default(),
@@ -107,6 +116,8 @@ impl Player {
             goal: None,
             seek_target: None,
             claim: None,
+            ahead: None,
+            baseline: None,
         }
     }
 
@@ -170,7 +181,9 @@ impl Player {
     /// over, time stops.
     pub fn pass(&mut self, elapsed: Duration, mut enough: impl FnMut() -> bool) {
         let elapsed = elapsed.min(LONGEST_FRAME);
-        let due = self.easing.spend(elapsed, self.speed).advance(elapsed, &mut self.carry);
+        let (speed, limit) = self.pace();
+        self.easing.spend(elapsed, self.speed);
+        let due = speed.advance(elapsed, &mut self.carry);
         // The run waits for its lanes, so that they are never shown at different times.
         if !self.catch_up(&mut enough) {
             self.behind = true;
@@ -178,7 +191,7 @@ impl Player {
             return;
         }
         let mut session = self.session.borrow_mut();
-        let to = (session.now() + due).min(self.goal.unwrap_or(Time::NEVER));
+        let to = (session.now() + due).min(limit).min(self.goal.unwrap_or(Time::NEVER));
         self.behind = false;
         loop {
             let advanced = match self.watch.is_empty() {
@@ -234,7 +247,7 @@ impl Player {
 
     /// Changes the speed.
     pub fn set_speed(&mut self, speed: Speed) {
-        self.speed = speed;
+        (self.speed, self.is_speed_chosen) = (speed, true);
         self.easing.overrule();
         self.carry = TimeRemainder::default();
         self.behind = false;
@@ -321,9 +334,12 @@ impl Player {
         });
         let contrast = Rc::new(there.as_ref().map_or_else(Default::default, |(_, _, there)| contrast(&view, there)));
         let known_until = session.known_until();
+        let ending = self.ahead.as_ref().and_then(Lookahead::frame);
+        let is_comparable = self.ahead.is_some() && session.inputs().is_empty();
+        let baseline = self.baseline.as_ref().filter(|_| is_comparable).and_then(Lookahead::frame);
         let reach = match view.until {
             Time::NEVER if view.over => known_until.max(Time(1)),
-            Time::NEVER => ticks::reach(known_until),
+            Time::NEVER => ending.as_ref().map_or_else(|| ticks::reach(known_until), |end| end.view.now.max(Time(1))),
             until if self.grows => until.min(ticks::reach(known_until)),
             until => until,
         };
@@ -333,7 +349,7 @@ impl Player {
             subject: self.subject,
             notes: self.notes.of(self.run, &session),
             playing: self.playing,
-            speed: self.easing.of(self.speed),
+            speed: self.pace().0,
             chosen_speed: self.speed,
             behind: self.behind,
             known_until,
@@ -350,6 +366,8 @@ impl Player {
             lanes: self.lanes.as_ref().map(Lanes::shown),
             protocols: Vec::new(),
             cues: self.cues.clone(),
+            ending,
+            baseline,
             session: Rc::clone(&self.session),
         };
         let beside = there.map(|(branch, edition, view)| ComparedBranch {

@@ -10,6 +10,7 @@ mod check;
 mod knob;
 mod past;
 mod lanes;
+mod waiting;
 
 mod queue;
 mod balance;
@@ -22,8 +23,11 @@ mod detector;
 mod paxos;
 mod logs;
 
+mod outcome;
+
 pub use canvas::{Canvas, ClickAction};
 pub use knob::{Choice, Knob};
+pub use outcome::{Difference, Outcome};
 
 use crate::frame::Frame;
 use crate::text::Lang;

@@ -6,9 +6,10 @@
 mod marks;
 
 use crate::term_history::TermHistory;
+use crate::text::Text;
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
-use switchyard::trace::{DiskEvent, Event, EventKind, Site, Trace};
+use switchyard::trace::{Event, EventKind, Site, Trace};
 
 /// The most buckets, twice what is drawn.
 const BUCKETS: usize = 512;
@@ -58,6 +59,10 @@ pub struct TimelineMark {
     pub mark: Mark,
     /// The node it happened to, if it happened to one.
     pub node: Option<NodeId>,
+    /// Where it happened.
+    pub site: Site,
+    /// What it is called; `{0}` is the node.
+    pub name: Text,
 }
 
 impl Timeline {
@@ -151,41 +156,16 @@ impl Timeline {
         {
             self.arrivals.push((class, event.at));
         }
-        if let Some(mark) = mark_of(&event.kind).filter(|_| self.notable.len() < MARKS) {
-            self.notable.push(TimelineMark { at: event.at, seq: event.seq, mark, node: node_of(event) });
+        if let Some((mark, name)) = marks::of_event(&event.kind).filter(|_| self.notable.len() < MARKS) {
+            let Event { at, seq, site, .. } = *event;
+            self.notable.push(TimelineMark { at, seq, mark, node: node_of(event), site, name });
         }
     }
 }
 
 /// What an event is marked with, if it is worth a mark.
 pub fn mark_of(kind: &EventKind) -> Option<Mark> {
-    match kind {
-        EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } | EventKind::Broken { .. } => {
-            Some(Mark::Crash)
-        }
-        EventKind::Resilience(incident) => marks::of_incident(incident),
-        EventKind::Disk(
-            DiskEvent::EntryCorrupted { .. } | DiskEvent::ResultsCorrupted { .. } | DiskEvent::ChecksumFailed { .. },
-        ) => Some(Mark::Down),
-        EventKind::TookOffice { .. } => Some(Mark::Office),
-        EventKind::NodeDown { .. } => Some(Mark::Down),
-        EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted | EventKind::NetworkHealed => Some(Mark::Back),
-        EventKind::NetworkCut { .. } | EventKind::ReplicaPaused => Some(Mark::Down),
-        EventKind::ReplicaResumed => Some(Mark::Back),
-        EventKind::DrainBlocked { .. } | EventKind::ContainerGivenUp { .. } | EventKind::ServiceFailed { .. } => {
-            Some(Mark::Down)
-        }
-        EventKind::ServiceSettled { .. } | EventKind::NodeDrained { .. } => Some(Mark::Back),
-        EventKind::NodeAdded { .. }
-        | EventKind::NodeRemoved { .. }
-        | EventKind::PolicyChanged { .. }
-        | EventKind::ServiceScaled { .. }
-        | EventKind::ServiceUpdated { .. }
-        | EventKind::ServicesSwitched { .. }
-        | EventKind::NodeDraining { .. }
-        | EventKind::NodeUncordoned { .. } => Some(Mark::Change),
-        _ => None,
-    }
+    marks::of_event(kind).map(|(mark, _)| mark)
 }
 
 /// The node that an event is about.

@@ -87,7 +87,7 @@ fn shared(out: &Path) -> Result<Vec<(&'static str, String)>> {
     fs::create_dir_all(out)?;
     let files = [
         ("landing.css", book::style("landing/landing.css")? + &book::source("landing/gallery.css")?),
-        ("landing.js", book::source("landing/landing.js")?),
+        ("landing.js", book::source("landing/landing.js")? + &book::source("landing/filter.js")?),
         ("early.js", book::source("book/early.js")?),
     ];
     book::put_all(out, &files)

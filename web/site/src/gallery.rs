@@ -1,6 +1,6 @@
 //! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its lesson and its reference page.
 //!
-//! It needs no script. Beside it lie what the search reads of it, and the links and headlines that the programs' pages show.
+//! Only its filter needs a script. Beside it lie what the search reads of it, and the links and headlines that the programs' pages show.
 
 mod card;
 mod headlines;
@@ -102,9 +102,13 @@ fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
     }
     format!(
         "<div class=\"gallery\"><h1>{}</h1><p class=\"lead\">{description}</p>\
+         <p class=\"filter\"><input type=\"search\" id=\"filter\" aria-label=\"{filter}\" placeholder=\"{filter}\" maxlength=\"200\">\
+         <span role=\"status\" data-label=\"{}\"></span></p>\
          <nav aria-label=\"{}\"><ul class=\"topics\">{links}</ul></nav><div>\n{sections}</div></div>",
         lang.pick("Scenarios and experiments", "场景与实验"),
+        lang.pick("Matches: ", "符合条件："),
         lang.pick("Topics", "主题"),
+        filter = lang.pick("Filter, such as raft or retry", "筛选，如 Raft、重试"),
     )
 }
 

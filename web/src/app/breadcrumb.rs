@@ -51,6 +51,7 @@ pub fn describe(command: &Command) -> String {
         | Command::SetJumpTarget(_)
         | Command::Focus(_)
         | Command::PinPanel(_)
+        | Command::WidenPanel(_)
         | Command::SetLayout(_)
         | Command::ShowPane(_)
         | Command::ReadFailed(..)

@@ -104,7 +104,12 @@ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
 }
 
 /// Shows what was shared; language, theme and layout stay the reader's own.
-fn taken(ui: &mut Ui, shared: Shared) -> Player {
+fn taken(ui: &mut Ui, mut shared: Shared) -> Player {
+    if let Some(turned) = &shared.shown.turned
+        && !turned.origin.runs_like(shared.player.session().borrow().scenario())
+    {
+        shared.player.set_baseline((*turned.origin).clone().into());
+    }
     let banner = shared.banner(ui.lang);
     let (builtin, scale) = known(&shared.player);
     let task = Task::of_config(shared.player.session().borrow().config(), ui.task.as_deref()).map(Rc::new);
@@ -128,12 +133,9 @@ impl App {
             Command::Play(playing) => self.player.set_playing(playing),
             Command::Step => _ = self.player.step(),
             Command::StepBack => _ = self.player.step_back(),
-            Command::Seek(to) => self.player.seek(to),
+            Command::Seek(to) => self.player.seek_gradually(to),
             Command::SeekEnd => self.player.seek_end(),
-            Command::Replay => {
-                self.player.seek(Time::ZERO);
-                self.player.set_playing(true);
-            }
+            Command::Replay => self.player.replay(),
             Command::ExplainEvent(seq) => self.ask_why(seq),
             Command::VisitCause(seq) => self.visit(seq),
             Command::SetSpeed(speed) => self.player.set_speed(speed),
@@ -187,6 +189,7 @@ impl App {
             Command::Focus(subject) => self.ui_mut().hold(subject),
             Command::ShowPanel(tab) => self.ui_mut().show(tab),
             Command::PinPanel(pinned) => self.divide(Layout { pinned, ..self.ui.layout }),
+            Command::WidenPanel(is_wide) => self.ui_mut().has_wide_panel = is_wide,
             Command::SetLayout(layout) => self.divide(layout),
             Command::ShowPane(pane) => self.ui_mut().pane = pane,
             Command::ToggleDialog(dialog) => {
@@ -209,8 +212,7 @@ impl App {
     fn act(&mut self, cx: &Context<Self>, input: Input) {
         // Where nothing is left to happen, another policy would change nothing: the run begins again under it.
         if self.frame.at_end() && input.sets_policy() && self.ui.task.is_none() {
-            self.player.seek(Time::ZERO);
-            self.player.set_playing(true);
+            self.player.replay();
             self.show_note(cx, self.ui.lang.translate(Text::RunAgain).to_owned());
         }
         match self.player.act(input) {
@@ -254,7 +256,13 @@ impl App {
     }
 
     fn divide(&mut self, layout: Layout) {
-        self.ui_mut().layout = layout;
+        let ui = self.ui_mut();
+        if ui.layout.shows_details && !layout.shows_details {
+            // Either would keep the details open.
+            ui.pane = Pane::Stage;
+            ui.forget_event();
+        }
+        ui.layout = layout;
         layout.remember();
     }
 
@@ -301,7 +309,6 @@ impl App {
 
     /// Begins another scenario, or says why not. True when it began.
     pub(super) fn begin(&mut self, scenario: Result<impl Into<RunConfig>, OpenError>, name: &str) -> bool {
-        let lang = self.ui.lang;
         let begun = scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
         match begun {
             Ok(()) => {
@@ -310,13 +317,18 @@ impl App {
                 true
             }
             Err(refusal) => {
-                let title =
-                    lang.fill(Text::FileFailed, &[if name.is_empty() { lang.translate(Text::Scenario) } else { name }]);
-                let field = if refusal.is_field { refusal.path.clone() } else { String::new() };
-                self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_error(lang, &refusal)) });
+                self.refuse_scenario(&refusal, name);
                 false
             }
         }
+    }
+
+    /// Says why a scenario does not begin; `name` is that of its file, or empty.
+    pub(super) fn refuse_scenario(&mut self, refusal: &OpenError, name: &str) {
+        let lang = self.ui.lang;
+        let title = lang.fill(Text::FileFailed, &[if name.is_empty() { lang.translate(Text::Scenario) } else { name }]);
+        let field = if refusal.is_field { refusal.path.clone() } else { String::new() };
+        self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_error(lang, refusal)) });
     }
 
     /// After another scenario has taken the place of the one that ran: shows what there is to see in it.
@@ -330,11 +342,9 @@ impl App {
         (ui.task, ui.writing) = (task, writing);
         ui.tab = tab;
         (ui.builtin, ui.scale) = (builtin, scale);
-        ui.subject = Selected::System;
-        ui.held = [None; 2];
+        ui.forget_selection();
         (ui.picture, ui.turned) = (None, None);
         (ui.jobs, ui.cluster) = (None, None);
-        ui.forget_event();
         ui.banner = None;
         crash_box::remember_seed(self.player.session().borrow().scenario().seed);
         self.follow_scenario();

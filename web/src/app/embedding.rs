@@ -103,11 +103,17 @@ impl App {
             Order::Play => self.change(cx, Command::Play(true)),
             Order::Pause => self.change(cx, Command::Play(false)),
             Order::Seek(to) => {
+                // The answer has the state at that moment.
                 self.player.set_playing(false);
-                self.change(cx, Command::Seek(to));
+                self.player.seek(to);
             }
             Order::Reset => self.begin_again(),
             Order::State => {}
+            Order::Theme(theme) => {
+                self.embedding.wanted.iter_mut().for_each(|wanted| wanted.theme = Some(theme));
+                self.ui_mut().theme = theme;
+                self.apply_theme();
+            }
             Order::Act(input) => done = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
         }
         let state =

@@ -19,8 +19,7 @@ impl App {
             }
             JobsRequest::Close => {
                 self.ui_mut().jobs = None;
-                self.player.seek(switchyard::clock::Time::ZERO);
-                self.player.set_playing(true);
+                self.player.replay();
             }
             JobsRequest::Copy => {
                 let text = self.ui.jobs.as_ref().and_then(|jobs| copied(self.ui.lang, jobs));

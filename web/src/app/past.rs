@@ -66,8 +66,8 @@ impl App {
     pub(super) fn ask_why(&mut self, seq: Seq) {
         self.visit(seq);
         self.ui_mut().why = Some(seq);
-        // A narrow page shows one pane, and the causes of a breach are in the inspector.
-        if self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
+        // A drawer and a narrow page show one pane, and the causes are in the inspector.
+        if browser::has_drawer() || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
             self.ui_mut().pane = Pane::Details;
         }
     }

@@ -108,9 +108,6 @@ impl App {
 
     fn try_source(&mut self, source: Rc<str>) {
         let Some(role) = self.ui.writing.as_ref().map(|writing| writing.role) else { return };
-        if let Some(task) = &self.ui.task {
-            browser::store(&task.draft_key(), &source);
-        }
         let old = self.in_force().map(|(_, script)| script);
         let outcome = compiled(role, &source, old.as_ref()).and_then(|script| {
             if old.as_ref() == Some(&script) {
@@ -122,8 +119,9 @@ impl App {
             let scenario = self.with_script(role, script);
             trial(&scenario).map_or_else(|| self.run_again(scenario), Err)
         });
-        if self.ui.task.is_none() && role.examples().all(|example| *example.source != *source) {
-            Draft::keep(role.key(), self.in_force().as_ref().map_or("", |(_, script)| script.source()), &source);
+        if self.ui.task.is_some() || role.examples().all(|example| *example.source != *source) {
+            let key = self.ui.task.as_ref().map_or_else(|| role.key().to_owned(), |task| task.draft_key());
+            Draft::keep(&key, self.in_force().as_ref().map_or("", |(_, script)| script.source()), &source);
         }
         let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
         self.ui_mut().writing = Some(EditorState { role, source, status });

@@ -199,6 +199,10 @@ pub fn seek_on(scene: &Scene, selector: &'static str, reach: Time) -> Callback<P
         if (moved && event.buttons() & 1 == 0) || event.button() > 0 {
             return;
         }
+        let mark = event.target_dyn_into::<web_sys::Element>().and_then(|target| target.closest("[data-seek]").ok()?);
+        if let Some(at) = mark.and_then(|mark| mark.get_attribute("data-seek")?.parse().ok()) {
+            return emit.emit(Command::Seek(Time(at)));
+        }
         if !moved {
             // Keeps the drag when the pointer leaves the rail; without it dragging still works above the rail.
             let _ = rail.set_pointer_capture(event.pointer_id());

@@ -21,6 +21,8 @@ pub struct Editor {
     /// The scenario without inputs by hand, which a draft belongs to.
     base: String,
     draft_key: String,
+    /// False when the browser has not kept the last edit.
+    is_kept: bool,
     /// The path of the field in which the caret is.
     field: String,
     numbers: NodeRef,
@@ -45,7 +47,8 @@ impl Component for Editor {
         // A script may be typed here, and each key has the text read at once.
         wasm_bindgen_futures::spawn_local(switchyard_interpreter::ready());
         let session = cx.props().frame.session();
-        let (original, base) = (session.to_config().to_yaml(), session.config().to_yaml());
+        let base = session.config().to_yaml();
+        let original = if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };
         let draft_key = format!("scenario.{}", switchyard::hint::short(&session.scenario().title));
         let draft = Draft::read(&draft_key).filter(|draft| draft.base == base);
         let text = draft.map_or_else(|| original.clone(), |draft| draft.text);
@@ -54,6 +57,7 @@ impl Component for Editor {
             original,
             base,
             draft_key,
+            is_kept: true,
             field: String::new(),
             numbers: NodeRef::default(),
             area: NodeRef::default(),
@@ -73,8 +77,9 @@ impl Component for Editor {
         };
         if text != self.text && text == self.original {
             Draft::forget(&self.draft_key);
+            self.is_kept = true;
         } else if text != self.text {
-            Draft::keep(&self.draft_key, &self.base, &text);
+            self.is_kept = Draft::keep(&self.draft_key, &self.base, &text);
         }
         let field = field_at(&text, area.selection_start().ok().flatten().unwrap_or_default() as usize);
         let changed = text != self.text || field != self.field;
@@ -122,7 +127,7 @@ impl Component for Editor {
                         <p class={if bad_line.is_some() || said != scene.translate(Text::Valid) { "bad" } else { "good" }} role="status"
                             data-testid="editor-error">{ &said }</p>
                         <p>{ for wrong_field }{ field_link(scene, &self.field, "caret-field") }</p>
-                        <span class="soft">{ scene.translate(Text::EditorHint) }</span>
+                        <span class="soft">{ scene.translate(if self.is_kept { Text::EditorHint } else { Text::EditorNotKept }) }</span>
                         <button class="plain" data-testid="editor-discard" disabled={self.text == self.original}
                             onclick={cx.link().callback(|_| Msg::Discard)}>{ scene.translate(Text::EditorDiscard) }</button>
                         <button class="plain main" data-testid="apply" disabled={said != scene.translate(Text::Valid)} onclick={apply}>

@@ -8,7 +8,8 @@ use switchyard::causality::{Chain, EdgeKind, Link, Origin, chain};
 use switchyard::ids::Seq;
 use switchyard_picture::numbers::stamp;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording;
+use switchyard_picture::wording::vocabulary::mistake;
+use switchyard_picture::{causes, wording};
 use yew::{Html, Properties, classes, component, html, use_memo};
 
 /// So many steps are shown at the beginning and at the end of a long thread; the others unfold.
@@ -30,12 +31,19 @@ pub(super) fn Question(props: &Props) -> Html {
     let asked = *asked;
     let frame = &scene.frame;
     let found = use_memo((frame.run, frame.branch, asked), |_| chain(&frame.session(), asked));
+    let story = use_memo((frame.run, frame.branch, asked), |_| causes::of_violation(&frame.trace(), asked));
     let Some(found) = found.as_ref() else { return html! {} };
     html! {
         <section class="question" data-testid="why-chain" aria-label={scene.translate(Text::WhyChain)}>
             <h3>{ scene.translate(Text::WhyChain) }</h3>
-            { event(scene, asked) }
-            { thread(scene, found) }
+            if let Some(steps) = &*story {
+                if let Some(rule) = mistake(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.fill(Text::ChainMistake, &[rule]) }</p> }
+                <ol class="thread" data-testid="why-story">{ for steps.iter().map(|seq| line(scene, EdgeKind::Cause, *seq, false)) }</ol>
+                <details><summary>{ scene.translate(Text::ChainWhole) }</summary>{ thread(scene, found) }</details>
+            } else {
+                { event(scene, asked) }
+                { thread(scene, found) }
+            }
         </section>
     }
 }

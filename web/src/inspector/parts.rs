@@ -52,6 +52,11 @@ pub(super) fn verbs(scene: &Scene, keys: &[&'static str]) -> Html {
     html! { <div class="verbs">{ for buttons }</div> }
 }
 
+/// The verbs that suit a node's state. They come last, and stay in view while what is above them changes.
+pub(super) fn main_verbs(scene: &Scene, keys: &[&'static str]) -> Html {
+    html! { if !keys.is_empty() { <div class="main-verbs">{ verbs(scene, keys) }</div> } }
+}
+
 /// A list of tasks, each of which can be looked at.
 pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
     if tasks.is_empty() {

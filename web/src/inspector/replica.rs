@@ -1,6 +1,6 @@
 //! The inspector of a control node: persistent and volatile state, its last decision, and actions.
 
-use super::parts::{fact, heading, verbs};
+use super::parts::{fact, heading, main_verbs, verbs};
 use super::why;
 use crate::state::Scene;
 use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
@@ -50,16 +50,6 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     html! {
         <>
             { heading(&node.name, &about) }
-            { verbs(scene, toggles) }
-            if node.health != Health::Crashed { { verbs(scene, &[speed, "impair", disk, lie, clock]) } }
-            if abilities.corruption { { verbs(scene, &["corrupt-disk"]) } }
-            if abilities.membership { { members(scene, node) } }
-            if node.health == Health::Up || node.health == Health::Slow {
-                <section>
-                    <h3>{ scene.translate(Text::Reads) }</h3>
-                    { verbs(scene, &["read-stale", "read-index", "read-lease"]) }
-                </section>
-            }
             if let Some(details) = &node.details {
                 { own_fields(scene, node, details) }
             } else {
@@ -70,6 +60,16 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
                 <h3>{ scene.translate(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
             </section>
+            if node.health != Health::Crashed { { verbs(scene, &[speed, "impair", disk, lie, clock]) } }
+            if abilities.corruption { { verbs(scene, &["corrupt-disk"]) } }
+            if abilities.membership { { members(scene, node) } }
+            if node.health == Health::Up || node.health == Health::Slow {
+                <section>
+                    <h3>{ scene.translate(Text::Reads) }</h3>
+                    { verbs(scene, &["read-stale", "read-index", "read-lease"]) }
+                </section>
+            }
+            { main_verbs(scene, toggles) }
         </>
     }
 }

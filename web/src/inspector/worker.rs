@@ -1,7 +1,7 @@
 //! The inspector of a worker: status, actions, running and waiting tasks, and its last decisions.
 
 use super::container::container_rows;
-use super::parts::{fact, heading, tasks, verbs};
+use super::parts::{fact, heading, main_verbs, tasks};
 use super::why;
 use crate::state::Scene;
 use switchyard::ids::{NodeId, Seq};
@@ -47,7 +47,6 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     html! {
         <>
             { heading(&worker.name, &health) }
-            { verbs(scene, &toggles) }
             { facts(scene, worker) }
             if !protected.is_empty() {
                 <section>
@@ -85,6 +84,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
                 <h3>{ scene.translate(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
             </section>
+            { main_verbs(scene, &toggles) }
         </>
     }
 }

@@ -3,7 +3,8 @@
 //! It stands where the stage and the panels stood. The transport moves both.
 
 use crate::dialogs::branches::{input_words, name_of, seek_on};
-use crate::shell::transport::{density, merged, sign};
+use crate::shell::marks::{merged, sign};
+use crate::shell::transport::density;
 use crate::stage::scene_view;
 use crate::state::{Command, Scene, Selected, about};
 use crate::widgets::icons::icon;

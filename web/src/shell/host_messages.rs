@@ -1,4 +1,4 @@
-//! The browser's end of [`switchyard_picture::embed::talk`]: messages from and to the page around a figure.
+//! The browser's end of [`switchyard_picture::embed::host_messages`]: messages from and to the page around a figure.
 
 use crate::browser;
 use js_sys::{Object, Reflect};

@@ -3,10 +3,12 @@
 //! Keys belong to the control that has the focus first: a letter typed into a filter is never lost, and the arrows of a
 //! slider move the slider.
 
+use super::host_messages;
 use crate::browser;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use switchyard_picture::verbs::{ACTIONS, Action, action};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
+use web_sys::{Document, Element, KeyboardEvent};
 
 /// The verb that this key press asks for.
 pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
@@ -29,6 +31,22 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
         return browser::presents().then(|| action(remote)).flatten();
     }
     ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()))
+}
+
+/// Hands the keys that turn slides to the page around a figure, before any control sees them. Arrows stay with a control that
+/// has a use for them.
+pub fn pass_to_slide(document: &Document) -> EventListener {
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    EventListener::new_with_options(document, "keydown", options, |event| {
+        let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+        let key = named(&event.key(), event.shift_key());
+        let is_arrow = matches!(&*key, "ArrowLeft" | "ArrowRight");
+        if matches!(&*key, "PageUp" | "PageDown") || is_arrow && !taken(event, &key) {
+            event.prevent_default();
+            event.stop_propagation();
+            host_messages::post(&[("event", "key".into()), ("key", key.into())]);
+        }
+    })
 }
 
 /// What the keys of a presenter's remote do while the run is presented. Elsewhere they scroll.
@@ -62,7 +80,8 @@ fn taken(event: &KeyboardEvent, key: &str) -> bool {
     match focused.tag_name().as_str() {
         "TEXTAREA" | "SELECT" => true,
         "INPUT" => match focused.get_attribute("type").as_deref() {
-            Some("range" | "radio") => key.starts_with("Arrow") || key == "Home" || key == "End",
+            Some("range") => key.starts_with("Arrow") || key == "Home" || key == "End",
+            Some("radio") => key.starts_with("Arrow") || key == " ",
             Some("checkbox") => key == " ",
             _ => true,
         },

@@ -4,9 +4,8 @@ use super::files;
 use crate::browser;
 use crate::dialogs::menu;
 use crate::state::jobs::JobsRequest;
-use crate::state::{Command, Scene, Ui, when};
+use crate::state::{Command, Scene, when};
 use crate::widgets::icons::icon;
-use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
 use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
 use switchyard_places::{Place, header};
@@ -73,26 +72,7 @@ fn chooser(scene: &Scene) -> Html {
 
 /// What the scenario that runs is called.
 pub fn title(scene: &Scene) -> String {
-    title_of(&scene.ui, &scene.frame)
-}
-
-/// The same, outside a component.
-pub fn title_of(ui: &Ui, frame: &Frame) -> String {
-    if ui.cluster.is_some() {
-        return ui.lang.translate(Text::ClusterTitle).to_owned();
-    }
-    if let Some(title) = ui.task.as_ref().and_then(|task| task.title(ui.lang)) {
-        return title.to_owned();
-    }
-    if ui.writing.is_some() {
-        return ui.lang.translate(Text::ScriptTitle).to_owned();
-    }
-    let builtin = ui.origin().and_then(|index| library::builtins().nth(index));
-    let known = builtin.map(|(key, title)| scenario_title(ui.lang, key).unwrap_or(title).to_owned());
-    let own = || frame.session().scenario().title.clone();
-    known
-        .or_else(|| Some(own()).filter(|own| !own.is_empty()))
-        .unwrap_or_else(|| ui.lang.translate(Text::OwnScenario).to_owned())
+    scene.ui.title(&scene.frame)
 }
 
 fn opener(scene: &Scene) -> Html {

@@ -1,6 +1,6 @@
 //! The transport: play, step, speed, the timeline with its playhead, branches, and the time. It never moves.
 
-use crate::browser;
+use super::marks::marks;
 use crate::dialogs::branches::{chooser, seek_on, tree};
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Scene};
@@ -10,20 +10,14 @@ use switchyard_picture::layout::ring::term_class;
 use switchyard_picture::numbers::{decimal, stamp};
 use switchyard_picture::speed::Speed;
 use switchyard_picture::text::Text;
-use switchyard_picture::timeline::{Mark, TimelineMark};
 use switchyard_picture::verbs::{self, ACTIONS, Group};
-use switchyard_picture::wording;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
 
 /// Columns of the density drawing.
 const COLUMNS: usize = 200;
-/// Marks on the timeline that are nearer than this become one, in CSS pixels.
-const MARK_PX: f64 = 32.0;
 /// The most leaders that the rail shows.
 const LEADERS: usize = 200;
-/// A mark names at most so many events.
-const NAMED_EVENTS_MAX: usize = 6;
 
 /// The transport.
 pub fn transport(scene: &Scene) -> Html {
@@ -73,7 +67,6 @@ fn button(scene: &Scene, key: &'static str) -> Html {
 
 fn speed(scene: &Scene) -> Html {
     let speed = scene.frame.chosen_speed;
-    let slowed = scene.frame.speed < speed;
     let oninput = scene.emit.reform(|event: InputEvent| {
         let index = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
         Command::SetSpeed(Speed::at(index.unwrap_or_else(|| Speed::default().index())))
@@ -81,7 +74,8 @@ fn speed(scene: &Scene) -> Html {
     html! {
         <label class="speed" title={scene.translate(Text::Speed)}>
             <span data-testid="speed">{ scene.frame.speed.label() }</span>
-            if slowed { <small>{ scene.translate(Text::SlowedDown) }</small> }
+            if scene.frame.speed < speed { <small>{ scene.translate(Text::SlowedDown) }</small> }
+            if scene.frame.speed > speed { <small class="hurrying" data-testid="hurrying">{ scene.translate(Text::Hurrying) }</small> }
             <input type="range" min="0" max={Speed::FASTEST.to_string()} step="1" value={speed.index().to_string()}
                 aria-label={scene.translate(Text::Speed)} aria-valuetext={speed.label()} {oninput} />
         </label>
@@ -100,7 +94,7 @@ fn timeline(scene: &Scene) -> Html {
             aria-valuemin="0" aria-valuemax={(reach.0 / 1_000).to_string()} aria-valuenow={(frame.view.now.0 / 1_000).to_string()}
             aria-valuetext={stamp(frame.view.now)} onpointerdown={seek.clone()} onpointermove={seek} {onkeydown}>
             <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">
-                <path d={density(&frame.timeline.heights(reach, COLUMNS))} />
+                <path d={density(&frame.ending.as_ref().unwrap_or(frame).timeline.heights(reach, COLUMNS))} />
             </svg>
             <div class="rail">
                 <div class="known" ~style={format!("width:{}%", decimal(share(frame.known_until).min(100.0), 2))}></div>
@@ -111,15 +105,7 @@ fn timeline(scene: &Scene) -> Html {
                     html! { <i class={term_class(term)} ~style={format!("left:{}%;width:{}%", decimal(share(from), 2), decimal(width.max(0.0), 2))}></i> }
                 }) }
             </div>
-            { for merged(frame.timeline.notable(), reach.0 as f64 * MARK_PX / browser::timeline_px()).map(|group| {
-                let (class, sign) = sign(group);
-                let count = (group.len() > 1).then(|| group.len().to_string());
-                html! {
-                    <span key={group[0].seq.0} {class} ~style={place(group[0].at)} title={describe_marks(scene, group)} aria-hidden="true">
-                        { sign }{ count }
-                    </span>
-                }
-            }) }
+            { marks(scene) }
             { for frame.branches.iter().filter(|branch| branch.id == frame.branch).filter_map(|branch| branch.parent).map(|(_, at)| {
                 html! { <span class="fork" ~style={place(at)} aria-hidden="true"></span> }
             }) }
@@ -129,42 +115,6 @@ fn timeline(scene: &Scene) -> Html {
             <span class="playhead" id="playhead" aria-hidden="true"></span>
         </div>
     }
-}
-
-/// The marks in groups that do not overlap: each ends within `near` microseconds of its first.
-pub(crate) fn merged(mut rest: &[TimelineMark], near: f64) -> impl Iterator<Item = &[TimelineMark]> {
-    std::iter::from_fn(move || {
-        let first = rest.first()?.at;
-        let count = rest.iter().take_while(|notable| notable.at.since(first).0 as f64 <= near).count();
-        let (group, later) = rest.split_at(count);
-        rest = later;
-        Some(group)
-    })
-}
-
-/// The class and the sign of the gravest mark of a group.
-pub(crate) fn sign(group: &[TimelineMark]) -> (&'static str, &'static str) {
-    let has = |mark: Mark| group.iter().any(|notable| notable.mark == mark);
-    match () {
-        () if has(Mark::Crash) => ("mark bad", "✕"),
-        () if has(Mark::Office) => ("mark", "♛"),
-        () if has(Mark::Down) => ("mark bad", "?"),
-        () if has(Mark::Back) => ("mark good", "↑"),
-        () => ("mark", "◆"),
-    }
-}
-
-/// What a group of marks stands for, a line for each; long groups end with how many more there are.
-fn describe_marks(scene: &Scene, group: &[TimelineMark]) -> String {
-    let session = scene.frame.session();
-    let events = group.iter().take(NAMED_EVENTS_MAX).filter_map(|notable| session.trace().get(notable.seq));
-    let mut lines: Vec<_> = events
-        .map(|event| format!("{} {}", stamp(event.at), wording::sentence(&scene.frame, scene.ui.lang, event)))
-        .collect();
-    if group.len() > NAMED_EVENTS_MAX {
-        lines.push(scene.fill(Text::AndMore, &[&(group.len() - NAMED_EVENTS_MAX).to_string()]));
-    }
-    lines.join("\n")
 }
 
 /// Arrows, Home and End on the focused timeline: the same verbs as elsewhere, with jumps where a step would be too small.
@@ -206,21 +156,5 @@ fn stops(scene: &Scene) -> Html {
             aria-label={scene.translate(Text::StopsAction)} onclick={scene.on(Command::ToggleDialog(Dialog::Stops))}>
             { icon("stop") }if count > 0 { <sup>{ count }</sup> }
         </button>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use switchyard::ids::Seq;
-
-    #[test]
-    fn near_marks_are_one() {
-        let marks =
-            [0, 5, 10, 11, 30].map(|at| TimelineMark { at: Time(at), seq: Seq(at), mark: Mark::Down, node: None });
-        let sizes: Vec<_> = merged(&marks, 10.0).map(<[_]>::len).collect();
-        assert_eq!(sizes, [3, 1, 1]);
-        let pair = [marks[0], TimelineMark { mark: Mark::Crash, ..marks[1] }];
-        assert_eq!(sign(&pair), ("mark bad", "✕"));
     }
 }

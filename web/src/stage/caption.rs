@@ -5,6 +5,7 @@
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
 use crate::widgets::icons::icon;
+use crate::widgets::next::Next;
 use crate::widgets::script::entry;
 use switchyard_picture::script::role_of;
 use switchyard_picture::subject::Picture;
@@ -58,6 +59,8 @@ impl Component for Caption {
         let now = browser::now_ms();
         let same =
             scene.frame.run == old.frame.run && (scene.ui.lang, scene.ui.picture) == (old.ui.lang, old.ui.picture);
+        // A sentence about an election would contradict a headline that has its result.
+        let same = same && scene.frame.leader().map(|it| it.id) == old.frame.leader().map(|it| it.id);
         let waits = scene.frame.playing && same && story.text != self.story.text && now - self.since_ms < READ_MS;
         if waits {
             return scene.ui != old.ui;
@@ -67,7 +70,7 @@ impl Component for Caption {
         }
         let other = story != self.story;
         self.story = story;
-        other || scene.ui != old.ui
+        other || scene.ui != old.ui || scene.frame.at_end() != old.frame.at_end()
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
@@ -87,6 +90,7 @@ impl Component for Caption {
                     <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.on(Command::SetLayout(shows_details))}>
                         { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }
                     </button>
+                    if scene.frame.at_end() { <Next ..scene.clone() /> }
                 }
             </div>
         }

@@ -81,6 +81,8 @@ pub enum Command {
     ShowPanel(Tab),
     /// Puts a panel beside the chosen one, or takes it away.
     PinPanel(Option<Tab>),
+    /// Lets the panel in the drawer take the whole stage, or no longer.
+    WidenPanel(bool),
     /// Divides the page in another way.
     SetLayout(Layout),
     /// Shows a part of the page where there is room for one only.

@@ -1,6 +1,6 @@
 //! Drafts: typed text that is not in force, kept in local storage together with the text that it was typed over.
 
-use crate::{address, browser};
+use crate::browser;
 
 /// The most bytes of a draft with its base. All of a site's local storage has about 5 MB.
 const BYTES_MAX: usize = 500_000;
@@ -14,28 +14,25 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// The draft under `key`. A figure in another page has none: it shows what its author chose.
+    /// The draft under `key`.
     pub fn read(key: &str) -> Option<Self> {
-        let stored = browser::stored(&storage_key(key)?)?;
+        let stored = browser::stored(&storage_key(key))?;
         let (base, text) = serde_json::from_str(&stored).ok()?;
         Some(Self { base, text })
     }
 
-    /// Replaces the draft under `key`.
-    pub fn keep(key: &str, base: &str, text: &str) {
-        if let Some(key) = storage_key(key).filter(|_| base.len() + text.len() <= BYTES_MAX) {
-            browser::store(&key, &serde_json::json!([base, text]).to_string());
-        }
+    /// Replaces the draft under `key`; false when the browser does not keep it.
+    pub fn keep(key: &str, base: &str, text: &str) -> bool {
+        let fits = base.len() + text.len() <= BYTES_MAX;
+        fits && browser::try_store(&storage_key(key), &serde_json::json!([base, text]).to_string())
     }
 
     /// Removes the draft under `key`.
     pub fn forget(key: &str) {
-        if let Some(key) = storage_key(key) {
-            browser::forget(&key);
-        }
+        browser::forget(&storage_key(key));
     }
 }
 
-fn storage_key(key: &str) -> Option<String> {
-    (!address::is_embedded()).then(|| format!("typed.{key}"))
+fn storage_key(key: &str) -> String {
+    format!("typed.{key}")
 }

@@ -1,7 +1,11 @@
 //! A knob that was turned.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
+use switchyard_picture::library;
+use switchyard_picture::subject::{Knob, Outcome, Picture};
+use switchyard_picture::text::Lang;
 
 /// The scenario whose knob was turned, and where to. The values of the knob stay those of that scenario.
 #[derive(Clone, Debug)]
@@ -12,11 +16,43 @@ pub struct KnobState {
     pub builtin: Option<usize>,
     /// The place of the value.
     pub choice: usize,
+    /// The outcomes of the values that were tried before, by their indices.
+    pub tried: BTreeMap<usize, Rc<Outcome>>,
 }
 
 // A scenario may have a million tasks, and choices are compared for every frame.
 impl PartialEq for KnobState {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.origin, &other.origin) && self.choice == other.choice
+    }
+}
+
+impl KnobState {
+    /// The knob of `origin`, with nothing tried yet.
+    pub fn new(origin: Scenario, builtin: Option<usize>, choice: usize) -> Self {
+        Self { origin: Rc::new(origin), builtin, choice, tried: BTreeMap::new() }
+    }
+
+    /// The knob with all its values.
+    pub fn knob(&self, lang: Lang) -> Option<Knob> {
+        (Picture::of(&self.origin)?.knob)(&self.origin, lang)
+    }
+
+    /// The scenario with the chosen value.
+    pub fn applied(&self, knob: &Knob) -> Option<Result<Scenario, ScenarioError>> {
+        Some(knob.choices.get(self.choice)?.applied(&self.origin))
+    }
+
+    /// Its word in a link, such as `metastable/1`. The origin of another scenario would double the link.
+    pub fn word(&self) -> Option<String> {
+        Some(format!("{}/{}", library::builtins().nth(self.builtin?)?.0, self.choice))
+    }
+
+    /// Reads the word. A link is untrusted, and may be of another version: the word counts only if it leads to the link's run.
+    pub fn of_word(word: &str, config: &RunConfig) -> Option<Self> {
+        let (key, choice) = word.split_once('/')?;
+        let index = library::builtins().position(|(known, _)| known == key)?;
+        let state = Self::new(library::builtin(index)?, Some(index), choice.parse().ok()?);
+        state.applied(&state.knob(Lang::En)?)?.ok()?.runs_like(config.as_scenario()?).then_some(state)
     }
 }

@@ -1,6 +1,7 @@
 //! Links: from a run to the fragment of an address, and back.
 
 use super::jobs::Jobs;
+use super::knob::KnobState;
 use super::present::Present;
 use super::race::Race;
 use super::selection::{about, subject_of};
@@ -35,6 +36,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
         ("on", about(ui.subject)),
         ("event", ui.event.map(|event| event.0.to_string())),
         ("present", ui.present.map(|present| present.word().to_owned())),
+        ("knob", ui.turned.as_ref().and_then(KnobState::word)),
         ("jobs", ui.jobs.as_ref().map(|jobs| table::rules_text(&jobs.rules))),
     ];
     link.view = words.into_iter().filter_map(|(key, word)| Some((key.to_owned(), word?))).collect();
@@ -86,6 +88,7 @@ pub fn showing(shown: ViewRequest, player: &Player) -> Ui {
         event: word("event").and_then(|word| word.parse().ok()).map(Seq),
         present: word("present").map(|word| Present { dark: word == "dark", blank: false }),
         jobs: word("jobs").and_then(|rules| Jobs::of_config(session.config(), rules)),
+        turned: word("knob").and_then(|word| KnobState::of_word(word, session.config())),
         race: shown.lanes.map(Race::of),
         ..Ui::default()
     };
@@ -139,6 +142,18 @@ mod tests {
         let (player, shown) = wanted.open().unwrap();
         let ui = showing(shown, &player);
         assert_eq!((ui.tab, ui.embed), (Tab::Lanes, Some(wanted.embed)));
+    }
+
+    #[test]
+    fn a_link_keeps_the_knob_if_that_leads_to_its_run() {
+        let index = library::builtins().position(|(key, _)| key == "metastable");
+        let turned = KnobState::new(library::builtin(index.unwrap()).unwrap(), index, 1);
+        let player = Player::new(turned.applied(&turned.knob(Lang::En).unwrap()).unwrap().unwrap()).unwrap();
+        for (choice, kept) in [(1, Some("metastable/1")), (2, None), (99, None)] {
+            let ui = Ui { turned: Some(KnobState { choice, ..turned.clone() }), ..Ui::default() };
+            let shown = follow(&fragment_of(&player, &ui)).unwrap().shown;
+            assert_eq!(shown.turned.and_then(|turned| turned.word()).as_deref(), kept);
+        }
     }
 
     #[test]

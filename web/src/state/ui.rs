@@ -16,8 +16,9 @@ use std::rc::Rc;
 use switchyard::ids::Seq;
 use switchyard::predicate::{EventCategory, ParseError};
 use switchyard_picture::frame::Frame;
+use switchyard_picture::library;
 use switchyard_picture::panel::Tab;
-use switchyard_picture::text::Lang;
+use switchyard_picture::text::{Lang, Text, scenario_title};
 use switchyard_picture::theme::Theme;
 use switchyard_picture::views::Embed;
 
@@ -124,8 +125,10 @@ pub struct Ui {
     pub why: Option<Seq>,
     /// The panel under the stage.
     pub tab: Tab,
-    /// What a phone shows.
+    /// What a phone shows, and the drawer of a low window.
     pub pane: Pane,
+    /// True when the panel in the drawer takes the whole stage.
+    pub has_wide_panel: bool,
     /// What lies over the page.
     pub dialog: Dialog,
     /// What went wrong last, until dismissed.
@@ -190,9 +193,34 @@ impl Ui {
         self.builtin == Some(0) && self.embed.is_none() && !self.shows_details() && self.present.is_none()
     }
 
+    /// Whether the run is computed ahead. Its marks and result would give away what a figure, an exercise or a lecture asks.
+    pub fn looks_ahead(&self) -> bool {
+        let is_asking = self.embed.is_some() || self.task.is_some() || self.present.is_some();
+        let is_hidden = self.cluster.is_some() || self.jobs.is_some();
+        !(is_asking || is_hidden || self.writing.is_some() || self.builtin == Some(0))
+    }
+
     /// The index of the built-in scenario that runs, also with its knob turned.
     pub fn origin(&self) -> Option<usize> {
         self.builtin.or(self.turned.as_ref().and_then(|turned| turned.builtin))
+    }
+
+    /// The key of that scenario.
+    pub fn origin_key(&self) -> Option<&'static str> {
+        Some(library::builtins().nth(self.origin()?)?.0)
+    }
+
+    /// What the scenario that runs is called.
+    pub fn title(&self, frame: &Frame) -> String {
+        let (lang, session) = (self.lang, frame.session());
+        let own = Some(session.scenario().title.as_str()).filter(|own| !own.is_empty());
+        (self.cluster.as_ref().map(|_| lang.translate(Text::ClusterTitle)))
+            .or_else(|| self.task.as_ref()?.title(lang))
+            .or_else(|| self.writing.as_ref().map(|_| lang.translate(Text::ScriptTitle)))
+            .or_else(|| scenario_title(lang, self.origin_key()?))
+            .or(own)
+            .unwrap_or(lang.translate(Text::OwnScenario))
+            .to_owned()
     }
 
     /// True when protocols side by side stand in the place of the stage.
@@ -230,6 +258,12 @@ impl Ui {
     /// Remembers what has the focus on the stage, so that the tab key leads back to it.
     pub fn hold(&mut self, subject: Selected) {
         self.held[usize::from(matches!(subject, Selected::Worker(_)))] = Some(subject);
+    }
+
+    /// Nothing is selected any more: it was of another run.
+    pub fn forget_selection(&mut self) {
+        (self.subject, self.held) = (Selected::System, [None; 2]);
+        self.forget_event();
     }
 
     /// No event is picked any more, and nothing is asked.

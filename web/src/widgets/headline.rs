@@ -1,11 +1,12 @@
 //! The parts of a headline: the summary of a scenario, and a line with one button.
 
-use super::knob::knob;
+use super::knob::{has_policy_by_hand, knob, use_knob};
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene};
+use switchyard_picture::subject::Outcome;
 use switchyard_picture::text::{Lang, Text, scenario_headline, scenario_summary};
 use switchyard_picture::{library, verbs};
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, Properties, component, html};
 
 /// A sentence with its button, and the knob of the picture.
 pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
@@ -14,7 +15,7 @@ pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)
     // Each part keeps its slot, so that the knob is not made anew while it is held.
     html! {
         <div class="lead">
-            <p data-testid="lead">{ said }</p>
+            <Sentence scene={scene.clone()} {said} />
             if let Some(offer) = offer { { button(scene, offer) } }
             { knob(scene) }
             if has_links { { related(scene) } }
@@ -22,9 +23,33 @@ pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct SentenceProps {
+    scene: Scene,
+    said: String,
+}
+
+/// The sentence; in its place, once the knob is turned, how the whole run differs.
+#[component]
+fn Sentence(SentenceProps { scene, said }: &SentenceProps) -> Html {
+    let (knob, frame) = (use_knob(scene), &scene.frame);
+    let is_compared = scene.ui.looks_ahead() && frame.view.broken.is_none() && frame.session().inputs().is_empty();
+    let Some((knob, chosen)) = knob.filter(|(knob, chosen)| is_compared && *chosen != knob.chosen) else {
+        return html! { <p data-testid="lead">{ said }</p> };
+    };
+    let [setting, before] = [chosen, knob.chosen].map(|index| knob.setting(index));
+    let [said, more] = match (&frame.ending, &frame.baseline) {
+        (Some(own), Some(earlier)) => {
+            Outcome::of(own).sentences(&Outcome::of(earlier), scene.ui.lang, [&setting, &before])
+        }
+        _ => [scene.fill(Text::KnobComparing, &[&setting]), scene.fill(Text::KnobAgainst, &[&before])],
+    };
+    html! { <p data-testid="lead" class="compared">{ said }<small data-testid="lead-more">{ more }</small></p> }
+}
+
 /// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js` defines the element.
 pub fn related(scene: &Scene) -> Html {
-    let of = scene.ui.origin().and_then(|index| library::builtins().nth(index)).map(|(key, _)| format!("play/#{key}"));
+    let of = scene.ui.origin_key().map(|key| format!("play/#{key}"));
     html! { <switchyard-related {of} lang={scene.ui.lang.tag()} /> }
 }
 
@@ -44,6 +69,9 @@ pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
 
 /// The headline of a built-in scenario; what another says of itself, in a sentence.
 pub fn summary(scene: &Scene) -> String {
+    if has_policy_by_hand(&scene.frame) {
+        return scene.fill(Text::PolicyByHand, &[&scene.ui.title(&scene.frame)]);
+    }
     if let Some(headline) = key(scene).and_then(|key| scenario_headline(scene.ui.lang, key)) {
         return headline.to_owned();
     }

@@ -104,6 +104,11 @@ impl<'a, X: Coordinate> Series<'a, X> {
         Self { is_stepped: true, ..Self::new(name, points, style) }
     }
 
+    /// The greatest value of some series, or `least`.
+    pub fn peak(all: &[Self], least: f64) -> f64 {
+        all.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(least, f64::max)
+    }
+
     /// Draws its line and the area below it, without axes.
     pub fn draw(&self, pen: &mut SvgBuilder, scale: Scale<X>) {
         if let Some(fill) = self.fill {

@@ -1,10 +1,11 @@
 //! The `postMessage` protocol between a figure and its host page.
 //!
 //! Orders come as `{switchyard: 1, id, do, with}`: `play`, `pause`, `reset`, `state`, `seek` with a moment such as `12.5s`,
-//! `act` with an input such as `crash: w1`. Each is answered with `{switchyard: 1, id, ok}` and the state as JSON, or with
-//! `error`. By itself a figure tells `ready`, `height`, `event` with lines of NDJSON, `solved` with a code, and `error`.
+//! `act` with an input such as `crash: w1`, `theme` with `light` or `dark`. Each is answered with `{switchyard: 1, id, ok}` and the state as JSON, or with
+//! `error`. By itself a figure tells `ready`, `height`, `event` with lines of NDJSON, `solved` with a code, `key` on a slide, and `error`.
 //! Any site may host a figure, and may do what its visitors can; nothing here is a secret.
 
+use crate::theme::Theme;
 use switchyard::clock::{Duration, Time};
 use switchyard::export::ndjson::Lines;
 use switchyard::ids::Seq;
@@ -30,6 +31,8 @@ pub enum Order {
     State,
     /// Another moment.
     Seek(Time),
+    /// The page around it has another theme.
+    Theme(Theme),
     /// Something is done to the run.
     Act(Box<Input>),
 }
@@ -48,9 +51,10 @@ pub fn order(verb: &str, with: &str) -> Result<Order, String> {
         "reset" => Ok(Order::Reset),
         "state" => Ok(Order::State),
         "seek" => with.parse::<Duration>().map(|at| Order::Seek(Time(at.0))).map_err(|error| format!("seek: {error}")),
+        "theme" => Ok(Order::Theme(Theme::of_key(with))),
         "act" => from_text(with).map(|input| Order::Act(Box::new(input))).map_err(|error| format!("act: {error}")),
         other => Err(format!(
-            "there is no order {:?}: expected play, pause, reset, state, seek or act",
+            "there is no order {:?}: expected play, pause, reset, state, seek, act or theme",
             switchyard::hint::short(other)
         )),
     }

@@ -47,8 +47,8 @@ impl Easing {
         }
     }
 
-    /// Lets real time pass at a chosen speed; the speed at which it does.
-    pub fn spend(&mut self, elapsed: Duration, chosen: Speed) -> Speed {
+    /// Lets real time pass at a chosen speed.
+    pub fn spend(&mut self, elapsed: Duration, chosen: Speed) {
         let speed = self.of(chosen);
         self.calm = if self.slow.is_some() { Duration::ZERO } else { self.calm + elapsed };
         if speed < chosen {
@@ -56,7 +56,6 @@ impl Easing {
         } else if self.calm >= CALM {
             self.renew();
         }
-        speed
     }
 
     /// What comes is new to the reader, who did something or went to another moment.

@@ -15,7 +15,7 @@ impl Player {
         self.behind = false;
         self.stopped_at_violation = false;
         self.easing.renew();
-        self.lanes = None;
+        (self.lanes, self.ahead, self.baseline, self.is_speed_chosen) = (None, None, None, false);
         (self.hit, self.seek_target, self.claim) = (None, None, None);
         // They are looked for anew.
         self.cues = None;

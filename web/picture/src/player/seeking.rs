@@ -7,7 +7,7 @@ use switchyard::hint;
 use switchyard::link::RunLink;
 use switchyard::session::{Departure, Mark};
 
-/// The steps of a scripted run that a seek takes at once.
+/// The steps that a seek in parts takes at once.
 const AT_ONCE: u64 = 50_000;
 
 /// The fingerprints that a link has of its run, and the version that computed them.
@@ -49,10 +49,21 @@ impl Player {
         self.seek_within(to, if has_script { AT_ONCE } else { u64::MAX });
     }
 
-    /// Goes to the end of the run, a part in each frame: the run may be of any length.
+    /// Goes to a moment that may be far, a part in each frame.
+    pub fn seek_gradually(&mut self, to: Time) {
+        self.seek_within(to, AT_ONCE);
+    }
+
+    /// Goes to the end of the run likewise, and stops.
     pub fn seek_end(&mut self) {
-        self.seek_within(Time::NEVER, BATCH);
+        self.seek_gradually(Time::NEVER);
         self.playing = false;
+    }
+
+    /// Plays from the start.
+    pub fn replay(&mut self) {
+        self.seek(Time::ZERO);
+        self.set_playing(true);
     }
 
     fn seek_within(&mut self, to: Time, steps: u64) {

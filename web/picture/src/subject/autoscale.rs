@@ -45,7 +45,7 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     cards::draw(pen, &model, top);
     nodes::draw(pen, &model, tiles);
     match model.elastic {
-        Some(elastic) => chart::draw(pen, &model, elastic, course),
+        Some(elastic) => chart::draw(pen, canvas, &model, elastic, course),
         None => lives::draw(pen, &model, course),
     }
     area.height

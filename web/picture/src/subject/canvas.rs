@@ -1,10 +1,11 @@
 //! The canvas of a picture: its inputs, its drawing surface, and its animated and interactive groups.
 
+use crate::chart::line::Series;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, TaskId};
-use switchyard_diagram::svg::{Area, Element, SvgBuilder, number};
+use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, number};
 
 /// The moment, the language and the room of a picture.
 pub struct Canvas<'a> {
@@ -32,6 +33,19 @@ impl<'a> Canvas<'a> {
         self.area.height < 340.0
     }
 
+    /// Where a time axis ends.
+    pub(super) fn end(&self) -> Time {
+        let view = &self.frame.view;
+        if view.until == Time::NEVER { crate::ticks::reach(view.now) } else { view.until }
+    }
+
+    /// A line of the run before the knob was turned, as far as a chart reaches. It goes first among a chart's series.
+    pub(super) fn ghost(&self, end: Time, points: impl FnOnce(&Frame) -> Vec<(Time, f64)>) -> Option<Series<'static>> {
+        let mut points = points(self.frame.baseline.as_ref()?);
+        points.retain(|(at, _)| *at <= end);
+        Some(Series::stepped(self.translate(Text::EarlierRun), points, ghost_style()))
+    }
+
     pub(super) fn translate(&self, text: Text) -> &'static str {
         self.lang.translate(text)
     }
@@ -39,6 +53,11 @@ impl<'a> Canvas<'a> {
     pub(super) fn fill(&self, text: Text, values: &[&str]) -> String {
         self.lang.fill(text, values)
     }
+}
+
+/// The line of an earlier run: wide and pale, so that it also shows under a line with the same values.
+pub(super) fn ghost_style() -> Style {
+    Style::line(Colour::Soft, 4.0).opacity(0.35)
 }
 
 /// What a click on a part of a picture asks for.

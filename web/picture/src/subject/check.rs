@@ -150,10 +150,12 @@ fn knob_faults(frame: &Frame, subject: PictureKind) -> Vec<String> {
     let session = frame.session();
     assert_eq!(PictureKind::of(session.scenario()), subject, "{}", session.scenario().title);
     let Some(knob) = (picture(frame).knob)(session.scenario(), Lang::En) else { return vec!["no knob".to_owned()] };
-    assert!((2..=9).contains(&knob.choices.len()) && knob.choices[knob.chosen].sets.is_empty(), "{knob:?}");
+    assert!((2..=if knob.is_numeric { 80 } else { 9 }).contains(&knob.choices.len()));
+    assert!(knob.choices[knob.chosen].sets.is_empty(), "{knob:?}");
     let fault = |choice: &super::Choice| match choice.applied(session.scenario()) {
         Ok(turned) => (PictureKind::of(&turned) != subject).then(|| format!("{} changes the subject", choice.label)),
         Err(error) => Some(format!("{}: {error}", choice.label)),
     };
-    knob.choices.iter().filter_map(fault).collect()
+    let stride = if knob.is_numeric { switchyard_support::scope::cases(6, 1) } else { 1 };
+    knob.choices.iter().step_by(stride).chain(knob.choices.last()).filter_map(fault).collect()
 }

@@ -23,6 +23,11 @@ use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob };
 
+/// When a value was chosen.
+pub fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
+    Decree::of(frame).chosen()?.chosen_at
+}
+
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let (decree, area) = (Decree::of(canvas.frame), canvas.area);
     if area.width >= 900.0 {

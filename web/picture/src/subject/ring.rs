@@ -34,6 +34,11 @@ fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
     if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
 }
 
+/// The share of keys that the last change of nodes has moved.
+pub fn moved(frame: &Frame) -> Option<f64> {
+    Some(owners_of(frame).filter(|owners| owners.has_changed())?.share(owners::RingItem::has_moved))
+}
+
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(pen, canvas) };
     let (area, recent) = (canvas.area, Recent::of(canvas.frame));

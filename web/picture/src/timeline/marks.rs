@@ -1,47 +1,77 @@
-//! The marks that events of resilience, autoscaling and batch jobs leave on the timeline.
+//! Which events leave a mark on the timeline, and its name.
 
-use super::Mark;
+use super::Mark::{self, Back, Change, Crash, Down, Office};
+use crate::text::Text;
 use switchyard::guard::Circuit;
 use switchyard::heal::Remedy;
-use switchyard::trace::{Adjustment, Incident, JobEvent, Retirement};
+use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Retirement};
 
-/// Its mark on the timeline, if it is news.
-pub fn of_incident(incident: &Incident) -> Option<Mark> {
-    match incident {
-        Incident::CircuitChanged { state: Circuit::Open, .. }
-        | Incident::AlarmFired { .. }
-        | Incident::FailurePredicted { .. } => Some(Mark::Down),
-        Incident::CircuitChanged { state: Circuit::Closed, .. }
-        | Incident::AlarmResolved { .. }
-        | Incident::TookOver { .. } => Some(Mark::Back),
-        Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => None,
-        Incident::Healed { .. } | Incident::Reconfigured { .. } => Some(Mark::Change),
-        Incident::Elastic(what) => of_adjustment(what),
-        Incident::Batch(what) => of_job(what),
-        _ => None,
-    }
-}
-
-/// Its mark on the timeline, if it is news.
-pub(super) fn of_adjustment(adjustment: &Adjustment) -> Option<Mark> {
-    match adjustment {
-        Adjustment::ShardsLost { .. } | Adjustment::NodeRetiring { reason: Retirement::SpotNotice, .. } => {
-            Some(Mark::Down)
+/// The mark of an event that is news. `{0}` in its name is the node.
+pub fn of_event(kind: &EventKind) -> Option<(Mark, Text)> {
+    Some(match kind {
+        EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } => (Crash, Text::MarkCrashes),
+        EventKind::Broken { .. } => (Crash, Text::MarkViolation),
+        EventKind::Resilience(incident) => return of_incident(incident),
+        EventKind::Disk(DiskEvent::EntryCorrupted { .. } | DiskEvent::ResultsCorrupted { .. }) => {
+            (Down, Text::MarkCorrupted)
         }
-        Adjustment::NodesOrdered { .. }
-        | Adjustment::ReplacementOrdered { .. }
-        | Adjustment::RebalancePlanned { .. } => Some(Mark::Change),
-        _ => None,
-    }
+        EventKind::Disk(DiskEvent::ChecksumFailed { .. }) => (Down, Text::MarkChecksum),
+        EventKind::DiskLies { writes: 1.. } => (Down, Text::MarkLies),
+        EventKind::TookOffice { .. } => (Office, Text::MarkLeads),
+        EventKind::NodeDown { .. } => (Down, Text::MarkDetected),
+        EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => (Back, Text::MarkRestarts),
+        EventKind::NetworkCut { .. } => (Down, Text::MarkPartition),
+        EventKind::NetworkHealed => (Back, Text::MarkHealed),
+        EventKind::NodePaused { .. } | EventKind::ReplicaPaused => (Down, Text::MarkStalls),
+        EventKind::NodeResumed { .. } | EventKind::ReplicaResumed => (Back, Text::MarkResumes),
+        EventKind::NodeSlowed { .. } => (Change, Text::MarkSpeed),
+        EventKind::DrainBlocked { .. } => (Down, Text::MarkDrainBlocked),
+        EventKind::ContainerGivenUp { .. } | EventKind::ServiceFailed { .. } => (Down, Text::MarkServiceFails),
+        EventKind::ServiceSettled { .. } => (Back, Text::MarkServiceReady),
+        EventKind::NodeDrained { .. } => (Back, Text::MarkDrained),
+        EventKind::NodeAdded { .. } | EventKind::NodeUncordoned { .. } => (Change, Text::MarkJoins),
+        EventKind::NodeRemoved { .. } => (Change, Text::MarkLeaves),
+        EventKind::NodeDraining { .. } => (Change, Text::MarkDrains),
+        EventKind::PolicyChanged { .. } => (Change, Text::MarkSetting),
+        EventKind::ServiceScaled { .. } | EventKind::ServicesSwitched { .. } => (Change, Text::MarkScaling),
+        EventKind::ServiceUpdated { .. } => (Change, Text::MarkUpdate),
+        _ => return None,
+    })
 }
 
-pub(super) fn of_job(event: &JobEvent) -> Option<Mark> {
-    match event {
-        JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => Some(Mark::Down),
-        JobEvent::StageBegan { .. }
-        | JobEvent::ShareReclaimed { .. }
-        | JobEvent::CopyLaunched { .. }
-        | JobEvent::JobEnded { .. } => Some(Mark::Change),
-        _ => None,
-    }
+fn of_incident(incident: &Incident) -> Option<(Mark, Text)> {
+    Some(match incident {
+        Incident::CircuitChanged { state: Circuit::Open, .. } => (Down, Text::MarkOpens),
+        Incident::CircuitChanged { state: Circuit::Closed, .. } => (Back, Text::MarkCloses),
+        Incident::AlarmFired { .. } | Incident::FailurePredicted { .. } => (Down, Text::MarkAlarm),
+        Incident::AlarmResolved { .. } => (Back, Text::MarkAlarmEnds),
+        Incident::TookOver { .. } => (Back, Text::MarkFailover),
+        Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
+        Incident::Healed { .. } => (Change, Text::MarkHealing),
+        Incident::Reconfigured { .. } => (Change, Text::MarkSetting),
+        Incident::Elastic(what) => return of_adjustment(what),
+        Incident::Batch(what) => return of_job(what),
+        _ => return None,
+    })
+}
+
+fn of_adjustment(adjustment: &Adjustment) -> Option<(Mark, Text)> {
+    Some(match adjustment {
+        Adjustment::ShardsLost { .. } => (Down, Text::MarkShardsLost),
+        Adjustment::NodeRetiring { reason: Retirement::SpotNotice, .. } => (Down, Text::MarkSpotNotice),
+        Adjustment::NodesOrdered { .. } | Adjustment::ReplacementOrdered { .. } => (Change, Text::MarkNodesOrdered),
+        Adjustment::RebalancePlanned { .. } => (Change, Text::MarkRebalancing),
+        _ => return None,
+    })
+}
+
+fn of_job(event: &JobEvent) -> Option<(Mark, Text)> {
+    Some(match event {
+        JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => (Down, Text::MarkJobStops),
+        JobEvent::StageBegan { .. } => (Change, Text::MarkStage),
+        JobEvent::ShareReclaimed { .. } => (Change, Text::MarkPreemption),
+        JobEvent::CopyLaunched { .. } => (Change, Text::MarkCopy),
+        JobEvent::JobEnded { .. } => (Change, Text::MarkJobDone),
+        _ => return None,
+    })
 }

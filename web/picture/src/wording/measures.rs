@@ -1,6 +1,8 @@
-//! The labels of the measures by which runs are compared, by the core's keys.
+//! The measures by which runs are compared: their labels by the core's keys, and their values.
 
+use crate::numbers::{decimal, percent, seconds, short};
 use crate::text::Text;
+use switchyard::race::Unit;
 
 /// The figures that are shown, by their keys in the core's table, and what they are called.
 pub const SHOWN: [(&str, Text); 9] = [
@@ -71,4 +73,15 @@ pub fn metric_label(key: &str) -> Option<Text> {
         .flatten()
         .find(|(own, _)| *own == key)
         .map(|line| line.1)
+}
+
+/// A value with its unit.
+pub fn shown(unit: Unit, value: f64) -> String {
+    match unit {
+        Unit::Count => short(value, 1),
+        Unit::Seconds => seconds(value),
+        Unit::Ratio => decimal(value, 2),
+        Unit::Share => format!("{} %", percent(value)),
+        Unit::Money => short(value, 3),
+    }
 }

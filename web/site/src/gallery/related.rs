@@ -12,7 +12,7 @@ use switchyard::builtin;
 use switchyard::lab::Group;
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
-use switchyard_picture::text::Lang;
+use switchyard_picture::text::{Lang, scenario_group};
 use switchyard_places::Place;
 
 /// A scenario that has the default policy of every family.
@@ -43,9 +43,18 @@ impl Related {
     /// The lesson that runs the scenario most, or else one that uses its policy; and the page of that policy.
     pub fn of_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let policy = self.policy(key, &builtin::scenario(key).context("a built-in scenario")?)?;
-        let running = self.lessons.all().filter(|lesson| lesson.runs(key) > 0);
-        let lesson =
-            running.min_by_key(|lesson| Reverse(lesson.runs(key))).or_else(|| self.lessons.with(policy?).next());
+        let most = |runs: &dyn Fn(&Lesson) -> usize| {
+            self.lessons.all().filter(|lesson| runs(lesson) > 0).min_by_key(|lesson| Reverse(runs(lesson)))
+        };
+        let of_topic = |lesson: &Lesson| {
+            let topic = builtin::TITLES.iter().filter(|(other, _)| scenario_group(other) == scenario_group(key));
+            topic.map(|(other, _)| lesson.runs(other)).sum()
+        };
+        let lesson = most(&|lesson| lesson.runs(key)).or_else(|| {
+            // A lesson may use the policy in passing, as the one on the two generals does with retries.
+            let first = self.lessons.with(policy?).next()?;
+            most(&of_topic).filter(|_| of_topic(first) == 0).or(Some(first))
+        });
         let page = policy.map(|policy| {
             self.link(Place::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
         });

@@ -4,10 +4,10 @@ use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::glossary::term;
 use switchyard::race::{self, Better, Estimate, FIGURES, Unit, Work};
-use switchyard_picture::numbers::{decimal, percent, seconds, short};
+use switchyard_picture::numbers::{decimal, percent, seconds};
 use switchyard_picture::race::{LaneState, letter};
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::measures::{BATCH, DISKS, ELASTIC, MEAN, RESILIENCE, SHOWN};
+use switchyard_picture::wording::measures::{BATCH, DISKS, ELASTIC, MEAN, RESILIENCE, SHOWN, shown};
 use yew::{Html, classes, html};
 
 /// The first of these in which the lanes differ gives the verdict there.
@@ -158,16 +158,6 @@ fn first_verdict(scene: &Scene, table: &[Line], shortfalls: &[Option<Work>]) -> 
     let [least, most] = [f64::min, f64::max].map(|pick| shown(line.unit, line.ranked().reduce(pick).unwrap_or(0.0)));
     let winners = (0..line.best.len()).filter(|place| is_ahead(line, *place));
     Some(html! { <>{ letters(winners) }{ scene.fill(text, &[&least, &most]) }</> })
-}
-
-fn shown(unit: Unit, value: f64) -> String {
-    match unit {
-        Unit::Count => short(value, 1),
-        Unit::Seconds => seconds(value),
-        Unit::Ratio => decimal(value, 2),
-        Unit::Share => format!("{} %", percent(value)),
-        Unit::Money => short(value, 3),
-    }
 }
 
 /// How far a figure is from the first lane's, in percent of that.

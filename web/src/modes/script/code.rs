@@ -50,7 +50,7 @@ pub struct Code {
     area: NodeRef,
     text: Rc<str>,
     /// True when `text` has to be written into the text area.
-    is_replaced: bool,
+    has_stale_area: bool,
     /// The text before it was replaced, until the next edit. A series of examples keeps the text before the first.
     replaced: Option<Rc<str>>,
     pause: Option<Timeout>,
@@ -67,7 +67,7 @@ impl Component for Code {
         Self {
             area: NodeRef::default(),
             text,
-            is_replaced: true,
+            has_stale_area: true,
             replaced: None,
             pause: None,
             takes_tab: Rc::default(),
@@ -102,7 +102,7 @@ impl Component for Code {
         // An example, a file or an undo, as opposed to the echo of what was typed.
         if new.source != old.source && new.source != self.text {
             self.replaced = self.replaced.take().or(Some(Rc::clone(&self.text))).filter(|text| *text != new.source);
-            (self.text, self.is_replaced, self.pause) = (Rc::clone(&new.source), true, None);
+            (self.text, self.has_stale_area, self.pause) = (Rc::clone(&new.source), true, None);
         }
         (&new.source, &new.fault, new.stopped, new.lang) != (&old.source, &old.fault, old.stopped, old.lang)
     }
@@ -136,7 +136,8 @@ impl Component for Code {
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         // A `value` would be written at every render, which ends a composition and the undo history.
-        if let Some(area) = self.area.cast::<HtmlTextAreaElement>().filter(|_| std::mem::take(&mut self.is_replaced)) {
+        if let Some(area) = self.area.cast::<HtmlTextAreaElement>().filter(|_| std::mem::take(&mut self.has_stale_area))
+        {
             area.set_value(&self.text);
         }
     }

@@ -4,6 +4,7 @@ use super::model::Model;
 use crate::chart::line::{LineChart, Series};
 use crate::numbers::{seconds, short};
 use crate::parts::{GAP, card, figure};
+use crate::subject::Canvas;
 use crate::text::Text;
 use switchyard::clock::Time;
 use switchyard::view::ElasticView;
@@ -17,7 +18,7 @@ const READY: usize = 1;
 const NODES: usize = 2;
 const BILL: usize = 3;
 
-pub fn draw(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
+pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, elastic: &ElasticView, area: Area) {
     let (lang, bill) = (model.lang, model.money(elastic.bill.total));
     let name =
         lang.translate(if model.scaler.is_some() { Text::ChartContainers } else { Text::AutoscaleNodesAndPrice });
@@ -30,24 +31,30 @@ pub fn draw(pen: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Ar
     };
     let inner = card(pen, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
     let named = if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
-    let max = named.iter().flat_map(|(_, points, _)| points).map(|(_, value)| *value).fold(1.0, f64::max);
+    let ghost = canvas.ghost(model.horizon(), |earlier| {
+        let line = if model.scaler.is_some() { READY } else { NODES };
+        earlier.view.metrics.elastic.as_ref().map(|elastic| samples(elastic, line).collect()).unwrap_or_default()
+    });
     let line = |(name, points, style)| Series {
         is_stepped: name != Text::AutoscaleLoadLine,
         fill: (name == Text::ChartReady).then(|| Style::fill(Colour::Class0).fill_opacity(0.1)),
         ..Series::new(lang.translate(name), points, style)
     };
-    let lines: Vec<_> = named.into_iter().map(line).collect();
+    let lines: Vec<_> = ghost.into_iter().chain(named.into_iter().map(line)).collect();
     // An even number just above the peak: a round one would leave half of the chart empty.
-    let top = (max * 0.53).ceil() * 2.0;
+    let top = (Series::peak(&lines, 1.0) * 0.53).ceil() * 2.0;
     let scale = LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| short(it, 1)).draw(pen, inner);
     scale.rule(pen, model.frame.view.now, Style::line(Colour::Strong, 1.0));
 }
 
 /// A line of the trend, with its value now.
 fn sampled(model: &Model, elastic: &ElasticView, line: usize, now: f64) -> Points {
-    let samples = elastic.trend.lines.get(line).into_iter().flatten().zip(0..);
-    let points = samples.map(|(value, place)| (Time(place * elastic.trend.width.0), f64::from(*value)));
-    points.chain([(model.frame.view.now, now)]).collect()
+    samples(elastic, line).chain([(model.frame.view.now, now)]).collect()
+}
+
+fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f64)> {
+    let values = elastic.trend.lines.get(line).into_iter().flatten().zip(0..);
+    values.map(|(value, index)| (Time(index * elastic.trend.width.0), f64::from(*value)))
 }
 
 /// The trend adds up all autoscaled services, so the load of one stands beside it only when it is the only one.

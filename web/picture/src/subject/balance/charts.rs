@@ -3,18 +3,17 @@
 use super::columns::chosen;
 use super::reason::{arm_of, arms};
 use super::recent::{PICKS, Pick, Recent};
-use crate::chart::line::{LineChart, Series};
 use crate::frame::Frame;
-use crate::numbers::{percent, seconds, short};
+use crate::numbers::{percent, seconds};
 use crate::parts::{heading, label, name, small, width};
-use crate::subject::Canvas;
-use crate::subject::canvas::item;
+use crate::subject::canvas::{ghost_style, item};
+use crate::subject::{Canvas, waiting};
 use crate::text::Text;
+use std::fmt::Write as _;
 use switchyard::balance::Balance;
-use switchyard::clock::Time;
 use switchyard::policy::Family as _;
 use switchyard::scenario::Binding;
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
 
 /// The most bars and the fewest; the core has two to each doubling.
 const BARS: [f64; 2] = [24.0, 10.0];
@@ -56,22 +55,37 @@ pub fn titled(pen: &mut SvgBuilder, area: Area, kind: TextStyle, title: &str, no
 /// The histogram of the latencies so far. The first bar also has all that are shorter.
 pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
-    let note = canvas.fill(Text::BalanceLatencyOf, &[&metrics.all.tasks.to_string()]);
+    let text = if canvas.frame.baseline.is_some() { Text::BalanceLatencyGhost } else { Text::BalanceLatencyOf };
+    let note = canvas.fill(text, &[&metrics.all.tasks.to_string()]);
     let area = titled(pen, area, name(), canvas.translate(Text::BalanceLatency), &note);
     let (bars, step) = (&metrics.series.latency.bars, |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0)));
     let (Some(first), Some(last)) = (bars.first(), bars.last()) else {
         return label(pen, (area.x, area.y + 16.0), small(), area.width, canvas.translate(Text::BalanceNoneDone));
     };
-    let high = step(last.0).round() + 1.0;
+    let earlier = canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
+    let high = step(earlier.last().map_or(last.0, |bar| bar.0.max(last.0))).round() + 1.0;
     let low = (step(first.0).round() - 1.0).clamp(high - BARS[0], high - BARS[1]);
-    let mut counts = vec![0.0; (high - low) as usize];
-    bars.iter().for_each(|(top, count)| counts[(step(*top).round() - low - 1.0) as usize] += f64::from(*count));
-    let (chart, most) = (area.split_top(35.0, 0.0).1, counts.iter().copied().fold(1.0, f64::max));
+    // Shares of all tasks, since the earlier run is a whole one.
+    let [shares, earlier] = [bars, earlier].map(|bars: &[_]| {
+        let (mut shares, all) =
+            (vec![0.0; (high - low) as usize], bars.iter().map(|bar| f64::from(bar.1)).sum::<f64>());
+        bars.iter()
+            .for_each(|(top, count)| shares[(step(*top).round() - low - 1.0) as usize] += f64::from(*count) / all);
+        shares
+    });
+    let (chart, most) = (area.split_top(35.0, 0.0).1, shares.iter().chain(&earlier).copied().fold(0.0, f64::max));
     let chart = Area { height: (chart.height - 16.0).max(1.0), ..chart };
     let x = |seconds: f64| chart.x + chart.width * ((step(seconds) - low) / (high - low));
-    for (place, count) in counts.iter().enumerate().filter(|(_, count)| **count > 0.0) {
-        let cell = chart.cell(place, [counts.len(), 1], 1.5);
-        pen.rect(cell.split_top(cell.height * (1.0 - count / most) - 1.0, 0.0).1, 1.0, Style::fill(Colour::Class0));
+    let mut outline = format!("M{} {}", number(chart.x), number(chart.bottom()));
+    for (index, (share, before)) in shares.iter().zip(&earlier).enumerate() {
+        let cell = chart.cell(index, [shares.len(), 1], 1.5);
+        let _ = write!(outline, "V{}H{}", number(cell.bottom() - cell.height * before / most), number(cell.right()));
+        if *share > 0.0 {
+            pen.rect(cell.split_top(cell.height * (1.0 - share / most) - 1.0, 0.0).1, 1.0, Style::fill(Colour::Class0));
+        }
+    }
+    if canvas.frame.baseline.is_some() {
+        pen.path(&outline, ghost_style());
     }
     pen.line([chart.x, chart.bottom(), chart.right(), chart.bottom()], Style::line(Colour::Strong, 1.0));
     let between = [3e-3, 0.03, 0.3, 3.0, 30.0].into_iter().filter(|_| chart.width / (high - low) >= 17.0);
@@ -96,7 +110,8 @@ pub fn latencies(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Area) {
     let frame = canvas.frame;
     if frame.view.binding == Binding::Late {
-        return waiting(pen, canvas, area);
+        waiting::chart(pen, canvas, Text::BalanceWaiting, area);
+        return;
     }
     let arms = arms(frame, canvas.lang);
     let workers = chosen(frame, ((area.height - 20.0) / 7.0) as usize, |_| false);
@@ -150,15 +165,4 @@ fn tracks(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, names: &[&str], row
         }
     }
     (track, each)
-}
-
-fn waiting(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let view = &canvas.frame.view;
-    let series = &view.metrics.series;
-    let points: Vec<_> = (0..).zip(&series.waiting).map(|(n, it)| (Time(n * series.width.0), f64::from(*it))).collect();
-    let end = if view.until == Time::NEVER { crate::ticks::reach(view.now) } else { view.until };
-    let top = crate::ticks::top(points.iter().map(|point| point.1).fold(2.0, f64::max));
-    let lines = [Series::new("", points, Style::line(Colour::Class0, 1.5))];
-    let title = canvas.translate(Text::BalanceWaiting);
-    LineChart::new(title, &lines, (Time::ZERO, end), top, |it| short(it, 1)).draw(pen, area);
 }

@@ -94,7 +94,7 @@ fn the_knob_changes_what_happens() {
         ("lying-disk", 0, 20_000, "The log is committed"),
         ("corrupt-disk", 2, 7_000, "Safety violated"),
         ("figure-8", 1, 200, "Safety violated"),
-        ("snapshot", 3, 9_100, "n3 has restarted"),
+        ("snapshot", 18, 9_100, "n3 has restarted"),
     ] {
         let scenario = builtin::scenario(key).unwrap();
         let turned = knob(&scenario, Lang::En).unwrap().choices[choice].applied(&scenario).unwrap();

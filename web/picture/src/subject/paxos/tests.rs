@@ -95,7 +95,9 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
             let place = if rival.contains("n1") { "script.0" } else { "script.1" };
             assert!(outcome(duel.with(&[(place, rival)]).unwrap()).1, "either proposer succeeds alone");
         }
-        for wait in &knob(&duel, Lang::En).unwrap().choices[2..] {
+        let usual = ["up to 5 ms", "up to 20 ms", "up to 100 ms"];
+        let choices = knob(&duel, Lang::En).unwrap().choices;
+        for wait in usual.map(|label| choices.iter().find(|it| it.label == label).unwrap()) {
             let (ballots, is_chosen) = outcome(wait.applied(&duel).unwrap());
             assert!(is_chosen && ballots < 13, "seed {seed}, {}: {ballots} ballots", wait.label);
         }

@@ -4,11 +4,11 @@ use super::model::Model;
 use super::score::{self, Row};
 use crate::chart::Scale;
 use crate::chart::bars::{Bars, caption_bar};
-use crate::chart::line::{LineChart, Series};
 use crate::numbers::short;
 use crate::parts::{card, figure, heading, label, not_yet, small, width};
 use crate::subject::canvas::{Canvas, item};
 use crate::subject::lanes::{metric_line, round_times, time, time_labels};
+use crate::subject::waiting;
 use crate::text::Text;
 use crate::ticks;
 use std::fmt::Write as _;
@@ -99,15 +99,8 @@ fn with_footer(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, mut area: A
     let has_deadlines = model.has_deadlines();
     let rows_need = 24.0 * rows as f64;
     if model.few.is_none() && !has_deadlines && area.height >= rows_need + 100.0 {
-        let (view, series) = (&canvas.frame.view, &canvas.frame.view.metrics.series);
-        let point = |(place, mean): (usize, &f32)| (Time(place as u64 * series.width.0), f64::from(*mean));
-        let points: Vec<_> = series.waiting.iter().enumerate().map(point).collect();
-        let span = (Time::ZERO, if view.until == Time::NEVER { ticks::reach(view.now) } else { view.until });
-        let top = ticks::top(points.iter().map(|(_, mean)| *mean).fold(2.0, f64::max));
-        let lines = [Series::new("", points, Style::line(Colour::Accent, 1.5))];
         let (above, below) = area.split_top(rows_need.max(0.25 * area.height), 6.0);
-        let title = canvas.translate(Text::QueueLengthOverRun);
-        LineChart::new(title, &lines, span, top, |count| short(count, 1)).draw(pen, below);
+        waiting::chart(pen, canvas, Text::QueueLengthOverRun, below);
         return above;
     }
     if area.height >= 17.0 * rows as f64 + 18.0 {

@@ -8,14 +8,14 @@ use crate::numbers::{length, seconds, short};
 use crate::parts::{GAP, card, heading, inside, label, small, width};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
-use crate::subject::past;
+use crate::subject::{past, waiting};
 use crate::text::Text;
 use crate::ticks;
 use std::fmt::Write as _;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::ids::ClassId;
 use switchyard::trace::{EventKind, Incident, Site};
-use switchyard::view::AlarmView;
+use switchyard::view::{AlarmView, Trend};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
 
 /// The most answers that are drawn one by one.
@@ -51,13 +51,15 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         () if layer.timeout.is_none() && model.layers.len() == 1 => {
             answers(pen, canvas, &layer.classes, layer.hedge, room)
         }
-        () => queue(pen, canvas, room),
+        () => {
+            let scale = waiting::chart(pen, canvas, Text::RequestsQueueChart, room);
+            now(pen, canvas, scale);
+        }
     }
 }
 
 fn span(canvas: &Canvas) -> (Time, Time) {
-    let view = &canvas.frame.view;
-    (Time::ZERO, if view.until == Time::NEVER { ticks::reach(view.now) } else { view.until })
+    (Time::ZERO, canvas.end())
 }
 
 /// A staircase of the means of buckets, joined until each step is at least `least` wide.
@@ -75,9 +77,10 @@ fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let Some(trend) = canvas.frame.view.metrics.clients().map(|figures| &figures.trend) else { return };
     let span = span(canvas);
     let least = (span.1.0 / 128).max(if span.1.0 > 20 * SECOND { SECOND } else { 0 });
-    let [asked, sent, answered] =
-        [0, 1, 3].map(|line| steps(&trend.lines[line], trend.width, least, 1.0 / trend.width.as_secs_f64()));
-    let top = top(asked.iter().chain(&sent).chain(&answered));
+    let rate =
+        |trend: &Trend, line: usize| steps(&trend.lines[line], trend.width, least, 1.0 / trend.width.as_secs_f64());
+    let [asked, sent, answered] = [0, 1, 3].map(|line| rate(trend, line));
+    let ghost = canvas.ghost(span.1, |it| it.view.metrics.clients().map(|it| rate(&it.trend, 3)).unwrap_or_default());
     let line = |name, points, style| Series::stepped(canvas.translate(name), points, style);
     let fill = Some(Style::fill(Colour::Good).fill_opacity(0.14));
     let lines = [
@@ -85,15 +88,16 @@ fn goodput(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         line(Text::Attempts, sent, Style::line(Colour::Class1, 1.3)),
         Series { fill, ..line(Text::RequestsInTime, answered, Style::line(Colour::Good, 2.5)) },
     ];
+    let lines: Vec<_> = ghost.into_iter().chain(lines).collect();
     let title = canvas.translate(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
-    let scale = LineChart::new(title, &lines, span, top, |value| short(value, 1)).draw(pen, area);
+    let scale = LineChart::new(title, &lines, span, top(&lines), |value| short(value, 1)).draw(pen, area);
     faults(pen, canvas, scale);
     now(pen, canvas, scale);
 }
 
 /// The top of an axis, in finer steps than 1, 2, 5: a line should not lie in the lower half.
-fn top<'a>(points: impl Iterator<Item = &'a (Time, f64)>) -> f64 {
-    let most = points.map(|point| point.1).fold(1.0, f64::max);
+fn top(lines: &[Series]) -> f64 {
+    let most = Series::peak(lines, 1.0);
     let step = ticks::top(most / 5.0);
     (most / step).ceil() * step
 }
@@ -120,15 +124,6 @@ fn faults(pen: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
             free = from + width(kind, &text) + 8.0;
         }
     }
-}
-
-fn queue(pen: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let (series, span) = (&canvas.frame.view.metrics.series, span(canvas));
-    let points = steps(&series.waiting, series.width, span.1.0 / 160, 1.0);
-    let (title, top) = (canvas.translate(Text::RequestsQueueChart), top(points.iter()));
-    let lines = [Series::stepped("", points, Style::line(Colour::Class0, 2.0))];
-    let scale = LineChart::new(title, &lines, span, top, |value| short(value, 1)).draw(pen, area);
-    now(pen, canvas, scale);
 }
 
 /// A dot for each answer to a first try, and a larger diamond for each that took more.

@@ -14,6 +14,7 @@ pub const LINES: &[(&str, &str)] = &[
     ("a function or a range can be neither returned nor kept as state", "函数和区间既不能作为返回值，也不能存入状态"),
     ("lists and maps are nested too deeply", "列表和映射嵌套过深"),
     ("a comment begins with //", "注释以 // 开头"),
+    ("a function begins with fn", "函数以 fn 开头"),
     ("this is Rhai, not Python", "这里用的是 Rhai，不是 Python"),
     ("this is Rhai, not Python: a function is written fn name(arguments) {{ ... }}", "这里用的是 Rhai，不是 Python：函数写作 fn 名字(参数) {{ ... }}"),
     ("this is Rhai, not Python: a block stands in {{ }} and not after a colon", "这里用的是 Rhai，不是 Python：代码块用 {{ }} 括起来，不用冒号"),

@@ -73,6 +73,8 @@ sections! { $ inspector:
     KeyRow: "key", "键";
     PeekWorker: "{0} · {1} running, {2} waiting", "{0} · 运行 {1} 个，等待 {2} 个";
     WhyChain: "Why this happened", "为什么会这样";
+    ChainWhole: "Every message that led here", "导致它的每一条消息";
+    ChainMistake: "The cause is a rule that is broken on purpose. {0}", "起因是一条被故意违反的规则。{0}";
     ChainMore: "{0} more steps", "另有 {0} 步";
     HowCause: "because", "因为";
     HowBefore: "before that", "在此之前";

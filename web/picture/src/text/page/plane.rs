@@ -29,6 +29,7 @@ sections! { $ plane:
     Distribution: "Turnaround distribution", "周转时间分布";
     BarLabel: "{0} tasks took {1} to {2}", "{0} 个任务用时 {1} 至 {2}";
     BarsLabel: "Turnaround from {0} to {1}: median {2}, p99 {3}", "周转时间从 {0} 到 {1}：中位数 {2}，p99 {3}";
+    PanelWiden: "Use the whole stage", "铺满画面";
     Pin: "Side by side", "并排";
     PinHint: "Puts this panel to the right, beside another", "将此面板放到右侧，与另一个并排";
     PinnedPanel: "The panel on the right", "右侧面板";

@@ -20,6 +20,7 @@ sections! { $ balance_picture:
     BalancePercent: "{0} %", "{0}%";
     BalanceTrial: "canary: {0}", "灰度：{0}";
     BalanceLatency: "Latency", "延迟";
+    BalanceLatencyGhost: "{0} tasks; grey: earlier run", "{0} 个任务；灰线为改动前";
     BalanceLatencyOf: "tasks done: {0}; log scale", "已完成 {0} 个，对数坐标";
     BalanceNoneDone: "No task is done yet.", "还没有任务完成。";
     BalanceMean: "mean {0}", "均值 {0}";

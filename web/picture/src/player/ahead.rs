@@ -1,0 +1,144 @@
+//! Computing ahead: a second player runs to the end, a part in each frame, so that length, marks and result are known early.
+//!
+//! It shares the page's thread. The worker is a download of its own, which a first visit would have to wait for.
+
+use super::{BATCH, Player, hurry::Highlights};
+use crate::frame::Frame;
+use switchyard::clock::Time;
+use switchyard::scenario::{RunConfig, Step};
+
+/// A longer run stays unknown until it is played.
+const STEPS_MAX: u64 = 4_000_000;
+/// The most batches in one frame, whatever the clock says.
+const BATCHES_MAX: usize = 25;
+
+/// A run on its way to its end.
+pub(super) struct Lookahead {
+    /// The run and the inputs that it was made from.
+    run: u32,
+    inputs: Vec<Step>,
+    player: Option<Box<Player>>,
+    steps: u64,
+    pub ending: Option<(Frame, Highlights)>,
+}
+
+impl Lookahead {
+    fn new(config: RunConfig, run: u32, inputs: &[Step]) -> Self {
+        Self { run, inputs: inputs.to_vec(), player: Player::new(config).ok().map(Box::new), steps: 0, ending: None }
+    }
+
+    /// True when it is over, or given up.
+    fn work(&mut self, enough: &mut dyn FnMut() -> bool) -> bool {
+        for _ in 0..BATCHES_MAX {
+            let Some(player) = self.player.as_mut().filter(|_| self.steps < STEPS_MAX) else { break };
+            let mut session = player.session.borrow_mut();
+            let is_over = session.advance(Time::NEVER, BATCH) || session.is_over();
+            // The trace forgets, so its marks are read as they come.
+            player.timeline.follow(session.edition(), session.trace());
+            drop(session);
+            self.steps += BATCH;
+            if is_over {
+                let frame = player.frame();
+                self.ending = Some((frame.clone(), Highlights::of(&frame)));
+            }
+            if is_over || self.steps >= STEPS_MAX {
+                self.player = None;
+            } else if enough() {
+                break;
+            }
+        }
+        self.player.is_none()
+    }
+
+    pub fn frame(&self) -> Option<Frame> {
+        self.ending.as_ref().map(|(frame, _)| frame.clone())
+    }
+}
+
+impl Player {
+    /// Computes the run ahead from now on, anew when its scenario or inputs are others; or forgets what was computed.
+    pub fn look_ahead(&mut self, is_wanted: bool) {
+        let session = self.session.borrow();
+        let is_current = |ahead: &Lookahead| ahead.run == self.run && ahead.inputs == session.inputs();
+        let begun = || Lookahead::new(session.to_config(), self.run, session.inputs());
+        self.ahead = is_wanted.then(|| self.ahead.take().filter(is_current).unwrap_or_else(begun));
+    }
+
+    /// True while there is something to compute ahead.
+    pub fn is_looking_ahead(&self) -> bool {
+        self.ahead.is_some() && self.ahead.iter().chain(&self.baseline).any(|run| run.player.is_some())
+    }
+
+    /// Computes ahead as far as `enough` allows; true when that has just finished.
+    pub fn work_ahead(&mut self, mut enough: impl FnMut() -> bool) -> bool {
+        self.is_looking_ahead() && self.ahead.iter_mut().chain(&mut self.baseline).all(|run| run.work(&mut enough))
+    }
+
+    /// Compares the run with `origin`, from which it differs in one setting.
+    pub fn set_baseline(&mut self, origin: RunConfig) {
+        self.baseline = Some(Lookahead::new(origin, self.run, &[]));
+    }
+
+    /// Begins `config`, which is `origin` with another setting, and compares the two. What is known of `origin` is kept.
+    ///
+    /// # Errors
+    /// As for [`Player::load`].
+    pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
+        let known = [self.baseline.take(), self.ahead.take()].into_iter().flatten();
+        let is_origin = |frame: Frame| *frame.session().config() == origin;
+        let known = { known }.find(|run| run.frame().is_some_and(is_origin));
+        let is_varied = config != origin;
+        self.load(config)?;
+        match (known, is_varied) {
+            (Some(known), true) => self.baseline = Some(known),
+            (Some(known), false) => self.ahead = Some(Lookahead { run: self.run, ..known }),
+            (None, true) => self.set_baseline(origin),
+            (None, false) => {}
+        }
+        Ok(())
+    }
+
+    /// The frame after everything was computed ahead, however long that takes.
+    #[cfg(test)]
+    pub(crate) fn foreseen(&mut self) -> Frame {
+        self.look_ahead(true);
+        while self.is_looking_ahead() {
+            self.work_ahead(|| false);
+        }
+        self.frame()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard::builtin;
+    use switchyard::scenario::Input;
+
+    #[test]
+    fn the_end_is_known_at_the_start_and_follows_what_is_done_by_hand() {
+        let mut player = Player::new(builtin::scenario("leader-crash").unwrap()).unwrap();
+        player.look_ahead(true);
+        assert!(!player.work_ahead(|| true) && player.frame().ending.is_none());
+        let untouched = player.foreseen().ending.clone().unwrap();
+        assert!(player.view().now == Time::ZERO && untouched.view.over);
+        player.seek(Time(2_000_000));
+        player.act(Input::Crash("w1".to_owned())).unwrap();
+        let ending = player.foreseen().ending.clone().unwrap();
+        player.seek(Time::NEVER);
+        let fingerprints = [&untouched, &ending, &player.frame()].map(|frame| frame.session().fingerprint());
+        assert!(fingerprints[0] != fingerprints[1] && fingerprints[1] == fingerprints[2]);
+        player.look_ahead(false);
+        assert!(player.frame().ending.is_none());
+    }
+
+    #[test]
+    fn a_run_that_is_changed_by_hand_has_no_baseline() {
+        let origin = builtin::scenario("convoy-fcfs").unwrap();
+        let mut player = Player::new(origin.clone()).unwrap();
+        player.load_variant(origin.with(&[("policies.queue", "sjf")]).unwrap().into(), origin.clone().into()).unwrap();
+        assert_eq!(*player.foreseen().baseline.as_ref().unwrap().session().scenario(), origin);
+        player.act(Input::Pause(player.view().workers[0].name.clone())).unwrap();
+        assert!(player.foreseen().baseline.is_none());
+    }
+}

@@ -1,0 +1,24 @@
+//! The chart of waiting tasks over time, which several pictures have.
+
+use super::Canvas;
+use crate::chart::Scale;
+use crate::chart::line::{LineChart, Series};
+use crate::frame::Frame;
+use crate::numbers::short;
+use crate::text::Text;
+use crate::ticks;
+use switchyard::clock::Time;
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
+
+/// Draws it for the whole run, over the earlier one.
+pub fn chart(pen: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> Scale {
+    let points = |frame: &Frame| -> Vec<_> {
+        let series = &frame.view.metrics.series;
+        (0..).zip(&series.waiting).map(|(index, mean)| (Time(index * series.width.0), f64::from(*mean))).collect()
+    };
+    let end = canvas.end();
+    let own = Series::new("", points(canvas.frame), Style::line(Colour::Class0, 1.5));
+    let lines: Vec<_> = canvas.ghost(end, points).into_iter().chain([own]).collect();
+    let top = ticks::top(Series::peak(&lines, 2.0));
+    LineChart::new(canvas.translate(title), &lines, (Time::ZERO, end), top, |count| short(count, 1)).draw(pen, area)
+}

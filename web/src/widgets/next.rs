@@ -1,0 +1,27 @@
+//! What to do when a run is over: a value of the knob that was not tried, or else the next scenario.
+
+use super::knob::use_knob;
+use crate::state::{Command, Scene};
+use switchyard_picture::library;
+use switchyard_picture::text::{Text, scenario_title};
+use yew::{Html, component, html};
+
+/// The button.
+#[component]
+pub fn Next(scene: &Scene) -> Html {
+    let knob = use_knob(scene).filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
+    let choice = knob.and_then(|(knob, chosen)| {
+        let was_tried = |index: &usize| scene.ui.turned.as_ref().is_some_and(|it| it.tried.contains_key(index));
+        let index =
+            (0..knob.choices.len()).find(|index| ![chosen, knob.chosen].contains(index) && !was_tried(index))?;
+        Some((scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]), Command::SetKnob(index)))
+    });
+    let scenario = || {
+        let index = library::next(scene.ui.origin()?)?;
+        let (key, title) = library::builtins().nth(index)?;
+        let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
+        Some((scene.fill(Text::NextScenario, &[title]), Command::OpenBuiltin(index)))
+    };
+    let Some((label, command)) = choice.or_else(scenario) else { return html! {} };
+    html! { <button class="plain main next" data-testid="next" onclick={scene.on(command)}>{ label }</button> }
+}
