@@ -71,7 +71,7 @@ async fn a_drain_says_what_holds_it_up() -> Result<()> {
         state(page, "db", "ready").await?;
         page.click("worker-node1").await?;
         page.click("drain").await?;
-        page.says("inspector", &["being drained", "The disruption budget blocks evicting db-1: 2 ready, 2 required"])
+        page.says("inspector", &["draining", "The disruption budget blocks evicting db-1: 2 ready, 2 required"])
             .await?;
         page.click("service-db").await?;
         page.click("scale-up").await?;

@@ -12,6 +12,8 @@
 
 mod newcomer;
 mod pictures;
+mod experiment;
+mod legible;
 mod present;
 mod jobs;
 mod opening;

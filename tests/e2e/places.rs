@@ -41,6 +41,9 @@ pub async fn search(page: &Page, words: &str, first: &str) -> Result<()> {
 async fn the_search_finds_the_right_page_first() -> Result<()> {
     visit_under("search_first", "switchyard/", async |page| {
         page.load("scenarios/en/").await?;
+        page.client.find(fantoccini::Locator::Id("filter")).await?.send_keys("ketama ring").await?;
+        let shown = "return `(${[...document.querySelectorAll('.cards h3 a')].filter((it) => it.checkVisibility()).map((it) => it.hash)})`";
+        gives(page, shown, "(#sessions-ketama)").await?;
         for (words, first) in [
             ("raft", "reference/en/consensus-raft.html"),
             ("paxos", "reference/en/consensus-paxos.html"),
@@ -51,6 +54,7 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
             ("时间片", "learn/zh/turns.html"),
             ("一致性哈希", "reference/zh/balance-ring_hash.html"),
             ("选票瓜分", "play/#split-vote"),
+            ("kubcetl", "play/#cluster"),
             ("kubectl", "play/#cluster"),
         ] {
             search(page, words, first).await?;

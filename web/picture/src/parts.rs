@@ -4,6 +4,8 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The room between cards, and within their edges.
 pub const GAP: f64 = 12.0;
+/// The smallest size of text that can be read.
+const SIZE_MIN: f64 = 11.0;
 
 /// A text of the smallest size that is used.
 pub fn small() -> TextStyle {
@@ -30,9 +32,22 @@ pub fn width(kind: TextStyle, text: &str) -> f64 {
     Font { size: kind.size, bold: kind.bold }.width(text)
 }
 
-/// A text on the baseline `y`, cut to the room that it has.
+/// A text in its room. One that is too wide is set smaller, then loses its explanation in parentheses, and only then its end.
 pub fn label(pen: &mut SvgBuilder, (x, y): (f64, f64), kind: TextStyle, room: f64, text: &str) {
-    pen.text(x, y, kind, &Font { size: kind.size, bold: kind.bold }.cut(text, room));
+    let smaller =
+        [kind.size, kind.size - 1.0, kind.size - 2.0].into_iter().filter(|size| *size >= kind.size.min(SIZE_MIN));
+    let mut forms =
+        [text, without_aside(text)].into_iter().flat_map(|text| smaller.clone().map(move |size| (text, size)));
+    match forms.find(|(text, size)| width(TextStyle { size: *size, ..kind }, text) <= room) {
+        Some((text, size)) => pen.text(x, y, TextStyle { size, ..kind }, text),
+        None => pen.text(x, y, kind, &Font { size: kind.size, bold: kind.bold }.cut(text, room)),
+    }
+}
+
+/// A name without the explanation in parentheses that it ends with.
+pub fn without_aside(name: &str) -> &str {
+    let start = name.strip_suffix([')', '）']).and_then(|rest| rest.rfind(['(', '（'])).filter(|start| *start > 0);
+    start.map_or(name, |start| name[..start].trim_end())
 }
 
 /// The first of the texts that fits into the middle of an area, if one does.

@@ -156,7 +156,10 @@ impl Timeline {
         {
             self.arrivals.push((class, event.at));
         }
-        if let Some((mark, name)) = marks::of_event(&event.kind).filter(|_| self.notable.len() < MARKS) {
+        if let Some((mark, name)) = marks::of_event(&event.kind).filter(|_| self.notable.len() < MARKS)
+            // One violation brings many more.
+            && (name != Text::MarkViolation || self.notable.iter().all(|earlier| earlier.name != name))
+        {
             let Event { at, seq, site, .. } = *event;
             self.notable.push(TimelineMark { at, seq, mark, node: node_of(event), site, name });
         }

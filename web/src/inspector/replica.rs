@@ -39,9 +39,13 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         Health::Crashed if node.repairing => &["crash"],
         Health::Crashed => &["restart"],
         Health::Paused => &["crash", "resume"],
-        _ if node.replica.role == Role::Leader => &["crash", "freeze", "isolate", "snapshot"],
-        _ if abilities.transfer => &["crash", "freeze", "isolate", "time-out", "transfer", "snapshot"],
-        _ => &["crash", "freeze", "isolate", "time-out", "snapshot"],
+        _ => &["crash", "freeze", "isolate"],
+    };
+    let of_role: &[&'static str] = match node.health {
+        Health::Crashed | Health::Paused => &[],
+        _ if node.replica.role == Role::Leader => &["snapshot"],
+        _ if abilities.transfer => &["time-out", "transfer", "snapshot"],
+        _ => &["time-out", "snapshot"],
     };
     let disk = if node.disk_full { "free-disk" } else { "fill-disk" };
     let lie = if node.disk_lies > 0 { "honest-disk" } else { "lie-disk" };
@@ -60,7 +64,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
                 <h3>{ scene.translate(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
             </section>
-            if node.health != Health::Crashed { { verbs(scene, &[speed, "impair", disk, lie, clock]) } }
+            if node.health != Health::Crashed { { verbs(scene, &[of_role, &[speed, "impair", disk, lie, clock]].concat()) } }
             if abilities.corruption { { verbs(scene, &["corrupt-disk"]) } }
             if abilities.membership { { members(scene, node) } }
             if node.health == Health::Up || node.health == Health::Slow {

@@ -1,7 +1,7 @@
 //! The inspector of a worker: status, actions, running and waiting tasks, and its last decisions.
 
 use super::container::container_rows;
-use super::parts::{fact, heading, main_verbs, tasks};
+use super::parts::{fact, heading, main_verbs, tasks, verbs};
 use super::why;
 use crate::state::Scene;
 use switchyard::ids::{NodeId, Seq};
@@ -30,7 +30,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     let more = more.filter(|(is, _)| *is).map(|(_, words)| scene.translate(words));
     let health = std::iter::once(scene.translate(health)).chain(more).collect::<Vec<_>>().join(" · ");
     let mut toggles: Vec<&'static str> = match worker.health {
-        Health::Up => vec!["crash", "freeze", "slow", "isolate", "impair", "remove"],
+        Health::Up => vec!["crash", "freeze", "isolate", "slow", "impair", "remove"],
         Health::Slow => vec!["crash", "freeze", "full-speed", "isolate", "impair", "remove"],
         Health::Paused => vec!["crash", "resume", "isolate", "remove"],
         Health::Crashed => vec!["restart", "remove"],
@@ -43,6 +43,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     if worker.results > 0 {
         toggles.push("corrupt-results");
     }
+    let (main, others) = toggles.split_at(toggles.len().min(3));
     let protected: Vec<_> = scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
     html! {
         <>
@@ -84,7 +85,8 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
                 <h3>{ scene.translate(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
             </section>
-            { main_verbs(scene, &toggles) }
+            if !others.is_empty() { { verbs(scene, others) } }
+            { main_verbs(scene, main) }
         </>
     }
 }

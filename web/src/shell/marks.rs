@@ -15,8 +15,8 @@ use yew::{Html, classes, html};
 const MARK_PX: f64 = 32.0;
 /// A mark names at most so many events.
 const NAMED_EVENTS_MAX: usize = 6;
-/// The font of `.mark b`.
-const FONT: Font = Font { size: 12.0, bold: true };
+/// The font of `.mark b`, with room for a system's face that is wider than Helvetica.
+const FONT: Font = Font { size: 13.5, bold: true };
 
 /// A sign for each group of marks, with its name on the side that has room for it.
 pub fn marks(scene: &Scene) -> Html {
@@ -40,7 +40,7 @@ pub fn marks(scene: &Scene) -> Html {
         html! {
             <span key={group[0].seq.0} {class} ~style={format!("left:{}%", decimal(at / width * 100.0, 2))} data-seek={gravest.at.0.to_string()}
                 title={describe(scene, known, group)} aria-hidden="true">
-                { sign }if group.len() > 1 { { group.len() } }if is_before || is_after { <b>{ name }</b> }
+                { sign }if is_before || is_after { <b>{ name }</b> }
             </span>
         }
     };
@@ -74,7 +74,7 @@ pub(crate) fn sign(group: &[TimelineMark]) -> (&'static str, &'static str) {
     match gravest(group).mark {
         Mark::Crash => ("mark bad", "✕"),
         Mark::Office => ("mark", "♛"),
-        Mark::Down => ("mark bad", "?"),
+        Mark::Down => ("mark bad", "!"),
         Mark::Back => ("mark good", "↑"),
         Mark::Change => ("mark", "◆"),
     }

@@ -31,7 +31,7 @@ impl Highlights {
         let point = turning_point(marks).unwrap_or(Time::NEVER);
         let mut moments: Vec<_> = marks.iter().map(|mark| mark.at).filter(|at| *at >= point).collect();
         if is_exercise(session.scenario()) {
-            moments.extend(session.spans().iter().map(|span| span.start).chain([ending.view.now]));
+            moments.extend(session.spans().iter().flat_map(|span| [span.start, span.end.unwrap_or(span.start)]));
         }
         let has_only_tasks = ending.view.control.is_empty() && ending.view.services.is_empty();
         let arrival = ending.timeline.arrival(TaskId(0)).filter(|_| has_only_tasks);
@@ -70,8 +70,11 @@ impl Player {
     /// the pace.
     pub(super) fn pace(&self) -> (Speed, Time) {
         let (eased, session) = (self.easing.of(self.speed), self.session.borrow());
-        let may_hurry =
-            self.easing.wanted && !self.is_speed_chosen && eased == self.speed && session.inputs().is_empty();
+        let may_hurry = self.playing
+            && self.easing.wanted
+            && !self.is_speed_chosen
+            && eased == self.speed
+            && session.inputs().is_empty();
         let ending = self.ahead.as_ref().and_then(|ahead| ahead.ending.as_ref()).filter(|_| may_hurry);
         ending.and_then(|(_, highlights)| highlights.speed(session.now(), eased)).unwrap_or((eased, Time::NEVER))
     }

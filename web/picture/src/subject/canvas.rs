@@ -57,7 +57,7 @@ impl<'a> Canvas<'a> {
 
 /// The line of an earlier run: wide and pale, so that it also shows under a line with the same values.
 pub(super) fn ghost_style() -> Style {
-    Style::line(Colour::Soft, 4.0).opacity(0.35)
+    Style::line(Colour::Soft, 4.0).opacity(0.45)
 }
 
 /// What a click on a part of a picture asks for.

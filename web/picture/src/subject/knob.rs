@@ -1,5 +1,6 @@
 //! The knob of a picture: one setting with its values, each of which runs the same seed again.
 
+use crate::parts::without_aside;
 use crate::ticks;
 use switchyard::scenario::{Scenario, ScenarioError};
 
@@ -38,8 +39,7 @@ impl Choice {
 
     /// The label of a segment: a long one loses its explanation in parentheses.
     pub fn short_label(&self) -> &str {
-        let name = self.label.split(['(', '（']).next().unwrap_or_default().trim_end();
-        if self.label.len() > SEGMENT_BYTES { name } else { &self.label }
+        if self.label.len() > SEGMENT_BYTES { without_aside(&self.label) } else { &self.label }
     }
 
     /// The scenario with this value. Its expectations and lanes were about the other value, and are left out.

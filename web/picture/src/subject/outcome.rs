@@ -182,7 +182,7 @@ mod tests {
             turned("metastable", "Retry budget"),
             [
                 "Retry budget: outage 7 s instead of ≥ 34 s.",
-                "Against “None” with the same seed, also failed requests 456 instead of 2400."
+                "Whole run against “None”; failed requests 456 instead of 2400."
             ]
         );
         assert_eq!(turned("fast-and-slow-greedy", "Random")[0], "Random: work left undone 238 instead of 5.");

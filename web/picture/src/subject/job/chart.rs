@@ -211,8 +211,7 @@ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
         };
     }
     if let Some(vertex) = model.vertex(bar.task) {
-        let cut = crate::layout::layers::fitted(&name, 3);
-        return (if vertex.critical { Colour::Bad } else { Colour::Accent }, [name, cut]);
+        return (if vertex.critical { Colour::Bad } else { Colour::Accent }, [name, String::new()]);
     }
     let work = session.task(bar.task).map(|detail| detail.task.work).unwrap_or_default();
     (if work >= model.long { Colour::Class1 } else { Colour::Accent }, [format!("{name} · {}", time(work)), time(work)])

@@ -210,12 +210,7 @@ fn block(pen: &mut SvgBuilder, model: &Model, task: &TaskView, [wide, high]: [f6
         pen.rect(solid, 5.0, Style::fill(colour));
         let (kind, both) = (TextStyle::new(12.0, Colour::Text), format!("{} · {left}", task.name));
         if solid.width >= width(name(), &task.name) + 4.0 || solid.width > pale.width {
-            caption_bar(
-                pen,
-                solid,
-                Colour::OnClass,
-                &[&told, &both, &task.name, &crate::layout::layers::fitted(&task.name, 3)],
-            );
+            caption_bar(pen, solid, Colour::OnClass, &[&told, &both, &task.name]);
             inside(pen, pale, kind, &[&model.lang.fill(Text::QueueDone, &[&time(done)])]);
         } else {
             caption_bar(pen, pale, Colour::Text, &[&told, &both, &task.name]);

@@ -18,10 +18,9 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, place: usize, 
     let inner = area.inset(10.0, if area.height < 80.0 { 4.0 } else { 9.0 });
     if !gauge.is_on {
         pen.rect(area.inset(0.5, 0.5), 10.0, not_yet());
-        let note = [Text::RequestsNoRetry, Text::RequestsNoGuard, Text::RequestsNoAdmission][place];
         let title = canvas.fill(Text::RequestsOff, &[&gauge.title]);
         label(pen, (inner.x, inner.y + 13.0), heading(), inner.width, &title);
-        return lines(pen, inner.split_top(24.0, 0.0).1, small(), canvas.translate(note));
+        return lines(pen, inner.split_top(24.0, 0.0).1, small(), canvas.translate(Text::RequestsNoGuard));
     }
     pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
     let title =
@@ -53,8 +52,12 @@ fn attempts(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
         (None, Some(timeout)) => canvas.fill(Text::RequestsUpToEach, &[&most, &length(timeout)]),
         (None, None) => canvas.fill(Text::RequestsUpTo, &[&most]),
     };
+    let note_in = |pen: &mut SvgBuilder, area: Area| {
+        let fits = Font::plain(small().size).wrap(&note, area.width, 9).len() <= (area.height / 15.0) as usize;
+        lines(pen, area, small(), &if fits { note.clone() } else { canvas.fill(Text::RequestsUpTo, &[&most]) });
+    };
     if area.height < 40.0 {
-        return lines(pen, area, small(), &note);
+        return note_in(pen, area);
     }
     let (row, below) = area.split_top((area.height - 34.0).clamp(22.0, 52.0), 2.0);
     let count = layer.attempts_max.min((row.width / 24.0) as u32).max(1);
@@ -70,7 +73,7 @@ fn attempts(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
         let kind = TextStyle::new(12.0, if is_used { Colour::OnClass } else { Colour::Soft }).bold().middle();
         pen.text(x, y + 4.0, kind, &number.to_string());
     }
-    lines(pen, below, small(), &note);
+    note_in(pen, below);
 }
 
 fn readings(pen: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area: Area) {

@@ -130,7 +130,7 @@ sections! { $ containers:
     ContainerGone: "It was removed, or is not created yet.", "已不存在，或尚未出现。";
     ContainerCount: "{0} containers", "{0} 个容器";
     ContainerCountOne: "{0} container", "{0} 个容器";
-    Draining: "being drained", "正在排空";
+    Draining: "draining", "正在排空";
     DrainWaits: "Why the drain is blocked", "排空为什么要等待";
     BlockedBy: "The disruption budget blocks evicting {0}: {1} ready, {2} required.", "干扰预算不允许驱逐 {0}：就绪 {1} 个，至少要保留 {2} 个。";
     Drain: "Drain", "排空";

@@ -32,8 +32,8 @@ sections! { $ subject:
     KnobDiffers: "{0}: {1} instead of {2}.", "{0}：{1}，原来是 {2}。";
     KnobSame: "{0}: {1}, as before.", "{0}：{1}，和原来一样。";
     KnobComparing: "{0}: running the same seed again…", "{0}：正在用同一个种子重新运行……";
-    KnobAgainst: "The whole run, against “{0}” with the same seed.", "整次运行的结果，与同一种子下的“{0}”相比。";
-    KnobAlso: "Against “{0}” with the same seed, also {1} instead of {2}.", "与同一种子下的“{0}”相比，还有：{1}，原来是 {2}。";
+    KnobAgainst: "Whole run, same seed, against “{0}”.", "同一种子，与“{0}”的整次运行相比。";
+    KnobAlso: "Whole run against “{0}”; {1} instead of {2}.", "与“{0}”的整次运行相比；{1}，原来是 {2}。";
     PolicyByHand: "{0}, with a policy that you changed.", "{0}，其中的策略已由你改动。";
     EarlierRun: "earlier run", "改动前";
     MeasureUndone: "work left undone", "未完成的工作";

@@ -18,9 +18,7 @@ sections! { $ requests_picture:
     RequestsErrors: "errors", "出错";
     RequestsGuard: "Guard", "客户端防护";
     RequestsOff: "{0}: off", "{0}：未启用";
-    RequestsNoRetry: "A request has one attempt.", "每个请求只尝试一次。";
     RequestsNoGuard: "No budget, breaker or limit: every attempt is sent.", "没有预算、熔断或并发限制，每次尝试都会发出。";
-    RequestsNoAdmission: "No rate limit, no load shedding.", "不限流，也不做负载丢弃。";
     RequestsUpTo: "up to {0} attempts", "最多尝试 {0} 次";
     RequestsUpToEach: "up to {0} attempts, timeout {1}", "最多尝试 {0} 次，超时 {1}";
     RequestsCopyAfter: "a copy after {0}", "{0} 后发出副本";

@@ -1,0 +1,70 @@
+//! What surrounds a picture: the run computed ahead, a knob that compares, the drawer, and the causes of a violation.
+
+use crate::harness::{Page, visit};
+use crate::resilience::is_accessible;
+use anyhow::{Result, ensure};
+use switchyard::clock::Time;
+
+async fn holds(page: &Page, what: &str, condition: &str) -> Result<()> {
+    let script = format!("const one = (css) => document.querySelector(css); return !!({condition})");
+    page.until(what, async || Ok(page.ask::<bool>(&script, Vec::new()).await?.then_some(()))).await
+}
+
+#[tokio::test]
+async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> Result<()> {
+    visit("knob_compares", async |page| {
+        page.as_a_newcomer().await?;
+        page.size(1366, 650).await?;
+        page.open_at("metastable", Time(1_000_000)).await?;
+        page.says("marks", &["w1 stalls", "result"]).await?;
+        page.press_on(".mark.coming").await?;
+        page.says("time", &["0:05.000"]).await?;
+        page.click("end").await?;
+        page.says("next", &["Retry budget"]).await?;
+        page.click("next").await?;
+        page.says("next", &["Breaker"]).await?;
+        page.until("its link", async || Ok(page.link().await?.view.contains_key("knob").then_some(()))).await?;
+        page.client.refresh().await?;
+        page.says("lead", &["Retry budget: outage 7", "instead of", "456", "2400"]).await?;
+        page.says("picture", &["earlier run"]).await?;
+        is_accessible(page, "a turned knob").await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_low_window_has_a_drawer_beside_a_picture_that_can_be_read() -> Result<()> {
+    visit("drawer", async |page| {
+        page.as_a_newcomer().await?;
+        page.size(1366, 650).await?;
+        page.open_at("lying-disk", Time(6_400_000)).await?;
+        page.click("lead-do").await?;
+        page.says("why-story", &["disk of n2", "commits", "n2 crashes", "is elected", "safety violated"]).await?;
+        holds(page, "a high picture", "one('.picture').clientHeight > 340").await?;
+        is_accessible(page, "the drawer").await?;
+        page.click("tab-log").await?;
+        holds(page, "a panel in the drawer", "!one('.side').checkVisibility() && one('#panel').clientWidth < 500")
+            .await?;
+        page.click("widen").await?;
+        holds(page, "a wide panel", "one('#panel').clientWidth === innerWidth").await?;
+        page.click("tab-details").await?;
+        ensure!(page.find("picture").await?.is_displayed().await?, "the picture is not back");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_policy_by_hand_ends_the_claims_of_headline_and_knob() -> Result<()> {
+    visit("policy_by_hand", async |page| {
+        page.as_a_newcomer().await?;
+        let scenario = switchyard::builtin::scenario("two-choices").expect("it is built in");
+        let inputs: Vec<_> = switchyard::scenario::from_text("[{at: 1s, set_balance: round_robin}]")?;
+        page.open(&format!("#{}", switchyard::link::encode(&scenario, &inputs, Time(2_000_000), None))).await?;
+        page.says("lead", &["with a policy that you changed"]).await?;
+        holds(page, "no knob", "!one('.knob')").await
+    })
+    .await
+}
