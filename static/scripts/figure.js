@@ -42,6 +42,8 @@ iframe { display: block; box-sizing: border-box; width: 100%; border: 1px solid 
 button { font: 600 14px/1.4 system-ui, sans-serif; min-height: 44px; padding: 8px 18px; margin: 8px 0; border: 0; border-radius: 8px;
   background: #2f55d4; color: #fff; cursor: pointer; }
 button[disabled] { opacity: 0.6; cursor: default; }
+/* A picture may be higher than its slide. */
+button.over { position: absolute; top: 0; right: 8px; }
 .coming { position: absolute; visibility: hidden; }
 button:focus-visible { outline: 3px solid #2f55d4; outline-offset: 2px; }
 p { font: 14px/1.5 system-ui, sans-serif; margin: 8px 0; }
@@ -98,6 +100,7 @@ class SwitchyardFigure extends HTMLElement {
       this.#parts.reason.setAttribute("role", "status");
     }
     this.#parts.start.textContent = this.#invitation();
+    this.#parts.start.classList.toggle("over", !!this.#slide());
     addEventListener("message", this.#hear);
     document.addEventListener("securitypolicyviolation", this.#barred);
     // A page's dark switch sets an attribute of its root or its body.

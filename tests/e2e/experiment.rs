@@ -17,7 +17,7 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
         page.size(1366, 650).await?;
         page.open_at("metastable", Time(1_000_000)).await?;
         page.says("marks", &["w1 stalls", "result"]).await?;
-        page.press_on(".mark.coming").await?;
+        page.client.find(fantoccini::Locator::Css(".mark.coming")).await?.click().await?;
         page.says("time", &["0:05.000"]).await?;
         page.click("end").await?;
         page.says("next", &["Retry budget"]).await?;

@@ -218,7 +218,16 @@ impl Page {
         if IN_MENU.contains(&id) && self.text(id).await?.is_none() {
             self.until("the menu to open", async || Ok(self.find("menu").await?.click().await.ok())).await?;
         }
-        self.until(&format!("{id} to take a click"), async || Ok(self.find(id).await?.click().await.ok())).await
+        let is_folded =
+            "return !!document.querySelector(`.node-verbs details:not([open]) [data-testid='${arguments[0]}']`)";
+        let click = async || {
+            if self.ask::<bool>(is_folded, vec![json!(id)]).await? {
+                // A click that fails is tried again.
+                let _ = self.find("more-verbs").await?.click().await;
+            }
+            Ok(self.find(id).await?.click().await.ok())
+        };
+        self.until(&format!("{id} to take a click"), click).await
     }
 
     /// Presses keys one after the other, whatever has the focus.

@@ -200,6 +200,8 @@ pub fn seek_on(scene: &Scene, selector: &'static str, reach: Time) -> Callback<P
             return;
         }
         let mark = event.target_dyn_into::<web_sys::Element>().and_then(|target| target.closest("[data-seek]").ok()?);
+        // A browser lends a finger on the rail to the nearest mark.
+        let mark = mark.filter(|mark| f64::from(event.client_y()) <= mark.get_bounding_client_rect().bottom());
         if let Some(at) = mark.and_then(|mark| mark.get_attribute("data-seek")?.parse().ok()) {
             return emit.emit(Command::Seek(Time(at)));
         }

@@ -35,7 +35,7 @@ pub(super) fn Question(props: &Props) -> Html {
     let Some(found) = found.as_ref() else { return html! {} };
     html! {
         <section class="question" data-testid="why-chain" aria-label={scene.translate(Text::WhyChain)}>
-            <h3>{ scene.translate(Text::WhyChain) }</h3>
+            <h3 aria-level="2">{ scene.translate(Text::WhyChain) }</h3>
             if let Some(steps) = &*story {
                 if let Some(rule) = mistake(&frame.view, scene.ui.lang) { <p data-testid="why-mistake">{ scene.fill(Text::ChainMistake, &[rule]) }</p> }
                 <ol class="thread" data-testid="why-story">{ for steps.iter().map(|seq| line(scene, EdgeKind::Cause, *seq, false)) }</ol>
@@ -58,7 +58,7 @@ fn event(scene: &Scene, asked: Seq) -> Html {
     let Some(event) = session.trace().get(asked) else { return html! {} };
     html! {
         <article class={classes!("why", (scene.ui.event == Some(asked)).then_some("picked"))}>
-            <h4>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</h4>
+            <h4 aria-level="3">{ wording::sentence(&scene.frame, scene.ui.lang, event) }</h4>
             <p class="source">
                 <button class="link" onclick={scene.on(Command::VisitCause(asked))}>{ format!("{} · {asked}", stamp(event.at)) }</button>
             </p>

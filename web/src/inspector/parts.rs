@@ -52,9 +52,19 @@ pub(super) fn verbs(scene: &Scene, keys: &[&'static str]) -> Html {
     html! { <div class="verbs">{ for buttons }</div> }
 }
 
-/// The verbs that suit a node's state. They come last, and stay in view while what is above them changes.
-pub(super) fn main_verbs(scene: &Scene, keys: &[&'static str]) -> Html {
-    html! { if !keys.is_empty() { <div class="main-verbs">{ verbs(scene, keys) }</div> } }
+/// A node's verbs: those that suit its state, and `more` behind a disclosure. They are shown below its state, where they stay in
+/// place while that changes; the tab key reaches them first.
+pub(super) fn node_verbs(scene: &Scene, main: &[&'static str], more: Option<Html>) -> Html {
+    html! {
+        if !main.is_empty() {
+            <div class="node-verbs">
+                { verbs(scene, main) }
+                if let Some(more) = more {
+                    <details><summary data-testid="more-verbs">{ scene.translate(Text::More) }</summary><div>{ more }</div></details>
+                }
+            </div>
+        }
+    }
 }
 
 /// A list of tasks, each of which can be looked at.

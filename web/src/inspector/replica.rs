@@ -1,6 +1,6 @@
 //! The inspector of a control node: persistent and volatile state, its last decision, and actions.
 
-use super::parts::{fact, heading, main_verbs, verbs};
+use super::parts::{fact, heading, node_verbs, verbs};
 use super::why;
 use crate::state::Scene;
 use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
@@ -51,9 +51,24 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let lie = if node.disk_lies > 0 { "honest-disk" } else { "lie-disk" };
     let speed = if node.delay.is_zero() { "slow" } else { "full-speed" };
     let clock = if node.clock_rate == 1.0 { "fast-clock" } else { "right-clock" };
+    let more = html! {
+        <>
+            if node.health != Health::Crashed { { verbs(scene, &[of_role, &[speed, "impair", disk, lie, clock]].concat()) } }
+            if abilities.corruption { { verbs(scene, &["corrupt-disk"]) } }
+            if abilities.membership { { members(scene, node) } }
+            if node.health == Health::Up || node.health == Health::Slow {
+                <section>
+                    <h3>{ scene.translate(Text::Reads) }</h3>
+                    { verbs(scene, &["read-stale", "read-index", "read-lease"]) }
+                </section>
+            }
+        </>
+    };
+    let has_more = node.health != Health::Crashed || abilities.corruption || abilities.membership;
     html! {
         <>
             { heading(&node.name, &about) }
+            { node_verbs(scene, toggles, has_more.then_some(more)) }
             if let Some(details) = &node.details {
                 { own_fields(scene, node, details) }
             } else {
@@ -64,16 +79,6 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
                 <h3>{ scene.translate(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
             </section>
-            if node.health != Health::Crashed { { verbs(scene, &[of_role, &[speed, "impair", disk, lie, clock]].concat()) } }
-            if abilities.corruption { { verbs(scene, &["corrupt-disk"]) } }
-            if abilities.membership { { members(scene, node) } }
-            if node.health == Health::Up || node.health == Health::Slow {
-                <section>
-                    <h3>{ scene.translate(Text::Reads) }</h3>
-                    { verbs(scene, &["read-stale", "read-index", "read-lease"]) }
-                </section>
-            }
-            { main_verbs(scene, toggles) }
         </>
     }
 }

@@ -11,6 +11,7 @@ use crate::widgets::headline::whole_summary;
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
 use switchyard::scenario::Input;
+use switchyard::subject::PictureKind;
 use switchyard::trace::{Invariant, Site};
 use switchyard::view::{ClassView, MessageView};
 use switchyard_picture::text::{Text, scenario_title};
@@ -135,7 +136,14 @@ fn promises(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     let said = view.broken.map(|violation| breach(&scene.frame, lang, &violation));
     let own = profile(view).map_or(&[][..], |profile| profile.promises);
-    let is_made = |promise: &Invariant| Invariant::COMMON.contains(promise) || own.contains(promise);
+    // Single-decree Paxos has no leader and no log.
+    let is_of_leaders =
+        |promise: &Invariant| matches!(promise, Invariant::ElectionSafety | Invariant::LeaderAppendOnly);
+    let applies = |promise: &Invariant| {
+        scene.frame.subject != PictureKind::Paxos || !is_of_leaders(promise) || broken == Some(*promise)
+    };
+    let is_made =
+        |promise: &Invariant| Invariant::COMMON.contains(promise) && applies(promise) || own.contains(promise);
     let excuses = if broken.is_some() { excuses(&scene.frame, lang) } else { Vec::new() };
     html! {
         <section>

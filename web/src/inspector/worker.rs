@@ -1,7 +1,7 @@
 //! The inspector of a worker: status, actions, running and waiting tasks, and its last decisions.
 
 use super::container::container_rows;
-use super::parts::{fact, heading, main_verbs, tasks, verbs};
+use super::parts::{fact, heading, node_verbs, tasks, verbs};
 use super::why;
 use crate::state::Scene;
 use switchyard::ids::{NodeId, Seq};
@@ -48,6 +48,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     html! {
         <>
             { heading(&worker.name, &health) }
+            { node_verbs(scene, main, (!others.is_empty()).then(|| verbs(scene, others))) }
             { facts(scene, worker) }
             if !protected.is_empty() {
                 <section>
@@ -85,8 +86,6 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
                 <h3>{ scene.translate(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
             </section>
-            if !others.is_empty() { { verbs(scene, others) } }
-            { main_verbs(scene, main) }
         </>
     }
 }

@@ -32,6 +32,11 @@ fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         goodput(pen, canvas, &model, line);
         area = rest;
     }
+    // A phone has room for one of the two, and the comparison is in the chart.
+    if canvas.is_narrow() && canvas.is_low() && canvas.frame.baseline.is_some() {
+        charts::draw(pen, canvas, &model, area);
+        return canvas.area.height;
+    }
     if charts::has_alarms(canvas) && !charts::has_second(canvas) {
         let (rest, line) = area.split_top(area.height - 28.0, 4.0);
         charts::alarms_in_line(pen, canvas, line);

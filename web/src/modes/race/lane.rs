@@ -54,7 +54,7 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
                     <option value="late" selected={late}>{ scene.translate(Text::BindingLateShort) }</option>
                 </select>
             </label>
-            <details class="params"><summary>{ scene.translate(Text::MorePolicies) }</summary>
+            <details class="params"><summary>{ scene.translate(Text::More) }</summary>
                 if late { { chooser(PolicyFamily::Place, chosen(&policies.place)) } }
                 { chooser(PolicyFamily::Predict, chosen(&policies.predict)) }
             </details>

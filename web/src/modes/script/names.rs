@@ -47,7 +47,9 @@ pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
     let row = |name: &str, help: &str, value: Option<String>| {
         html! { <tr><th scope="row"><code>{ name }</code></th><td>{ help }</td><td>{ value }</td></tr> }
     };
-    let given = role.names().map(|name| {
+    // A balancer decides by the nodes, and the list may scroll.
+    let (of_node, others): (Vec<_>, Vec<_>) = role.names().partition(|name| name.name.starts_with("node."));
+    let given = of_node.into_iter().chain(others).map(|name| {
         let value = values.iter().find(|(own, _)| *own == name.name).map(|(_, value)| value.clone());
         row(name.name, name_help(scene.ui.lang, &name), value)
     });

@@ -120,7 +120,7 @@ by_scenario! {
     "retry-storm": "Retry storm: stall a server at 70 % load for a moment, and see whether its clients' retries keep it down.";
     "metastable": "Metastable failure: the server stalls for 1 s, and retries keep it overloaded long after the cause is gone.";
     "closed-loop": "Closed-loop load: each client waits for its answer before it asks again, so the queue cannot grow without bound.";
-    "retry-layers": "Retry amplification: with three attempts at each of three layers, one request becomes 27 database calls.";
+    "retry-layers": "Retry amplification: while the database fails, 3 attempts at each of 3 layers turn one request into 27 calls.";
     "deadlines": "Deadline propagation: each call carries the time left, so the database skips work that no client waits for.";
     "backoff": "Exponential backoff: retries with doubling delays outlast an outage of 3 s, and no request fails.";
     "full-jitter": "Full jitter: random retry delays break up a thundering herd, so refused requests come back one by one.";

@@ -34,7 +34,7 @@ sections! { $ race:
     P99: "p99", "p99";
     MissedShort: "missed", "逾期";
     MeanWaitShort: "mean wait", "平均等待时间";
-    MorePolicies: "More", "更多";
+    More: "More", "更多";
     CostUsed: "cost", "成本";
     DoneShort: "done", "完成";
     BusyShort: "busy", "利用率";

@@ -29,7 +29,7 @@ sections! { $ resilience:
     AskedNow: "requests /s", "每秒请求";
     ThroughputNow: "throughput /s", "每秒吞吐量";
     GoodputNow: "goodput /s", "每秒有效吞吐量";
-    Amplification: "attempts/request", "每请求尝试数";
+    Amplification: "attempts per request", "每请求尝试数";
     Wasted: "work wasted", "无效工作";
     ClientP99: "p99 latency", "答复时延 p99";
     Outage: "outage", "中断时长";

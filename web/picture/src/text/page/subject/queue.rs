@@ -68,7 +68,7 @@ sections! { $ queue_picture:
     QueueWaited: "Waited", "已等待";
     QueueDoneLate: "Late / done", "逾期 / 完成";
     QueueEstimateAndLength: "Estimate → true length", "估计 → 实际时长";
-    QueueShareAndDue: "CPU share / fair share", "CPU 份额 / 应得份额";
+    QueueShareAndDue: "Share since arrival / fair share", "到达以来的份额 / 应得份额";
     QueueFigure: "{0}: {1}.", "{0}：{1}。";
     QueueResult: "{0} of {1} tasks are done after {2}. {3}", "{2} 内完成 {0}/{1} 个任务。{3}";
     QueueNobodyYet: "The CPU waits for a task to arrive.", "CPU 正在等待任务到达。";
