@@ -88,6 +88,8 @@ pub struct Moment {
     pub protocols: Vec<Frame>,
     /// The cues of the run, while it is presented.
     pub cues: Option<Cues>,
+    /// True while the run, or the one before it, is computed ahead.
+    pub is_looking_ahead: bool,
     /// The end of this run, once it was computed ahead.
     pub ending: Option<Frame>,
     /// The end of the run before its knob was turned, while nothing else sets the two apart.

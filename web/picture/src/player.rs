@@ -366,6 +366,7 @@ impl Player {
             lanes: self.lanes.as_ref().map(Lanes::shown),
             protocols: Vec::new(),
             cues: self.cues.clone(),
+            is_looking_ahead: self.is_looking_ahead(),
             ending,
             baseline,
             session: Rc::clone(&self.session),

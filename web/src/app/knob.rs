@@ -37,6 +37,7 @@ impl App {
             return self.refuse_scenario(&refusal, "");
         }
         self.let_go();
+        self.stop_reading();
         let known = known(&self.player);
         let ui = self.ui_mut();
         ((ui.builtin, ui.scale), ui.turned, ui.banner) = (known, Some(turned), None);

@@ -40,7 +40,7 @@ pub fn pass_to_slide(document: &Document) -> EventListener {
     EventListener::new_with_options(document, "keydown", options, |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         let key = named(&event.key(), event.shift_key());
-        let is_arrow = matches!(&*key, "ArrowLeft" | "ArrowRight");
+        let is_arrow = matches!(&*key, "ArrowLeft" | "ArrowRight") && !event.alt_key();
         if matches!(&*key, "PageUp" | "PageDown") || is_arrow && !taken(event, &key) {
             event.prevent_default();
             event.stop_propagation();

@@ -1,9 +1,8 @@
 //! The parts of a headline: the summary of a scenario, and a line with one button.
 
-use super::knob::{has_policy_by_hand, knob, use_knob};
+use super::knob::{has_policy_by_hand, knob, use_knob, use_outcomes};
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene};
-use switchyard_picture::subject::Outcome;
 use switchyard_picture::text::{Lang, Text, scenario_headline, scenario_summary};
 use switchyard_picture::{library, verbs};
 use yew::{Callback, Html, Properties, component, html};
@@ -32,16 +31,16 @@ struct SentenceProps {
 /// The sentence; in its place, once the knob is turned, how the whole run differs.
 #[component]
 fn Sentence(SentenceProps { scene, said }: &SentenceProps) -> Html {
-    let (knob, frame) = (use_knob(scene), &scene.frame);
-    let is_compared = scene.ui.looks_ahead() && frame.view.broken.is_none() && frame.session().inputs().is_empty();
+    let (knob, outcomes, frame) = (use_knob(scene), use_outcomes(scene), &scene.frame);
+    let is_known =
+        outcomes.iter().all(Option::is_some) || frame.is_looking_ahead && frame.session().inputs().is_empty();
+    let is_compared = is_known && frame.view.broken.is_none();
     let Some((knob, chosen)) = knob.filter(|(knob, chosen)| is_compared && *chosen != knob.chosen) else {
         return html! { <p data-testid="lead">{ said }</p> };
     };
     let [setting, before] = [chosen, knob.chosen].map(|index| knob.setting(index));
-    let [said, more] = match (&frame.ending, &frame.baseline) {
-        (Some(own), Some(earlier)) => {
-            Outcome::of(own).sentences(&Outcome::of(earlier), scene.ui.lang, [&setting, &before])
-        }
+    let [said, more] = match &*outcomes {
+        [Some(own), Some(earlier)] => own.sentences(earlier, scene.ui.lang, [&setting, &before]),
         _ => [scene.fill(Text::KnobComparing, &[&setting]), scene.fill(Text::KnobAgainst, &[&before])],
     };
     html! { <p data-testid="lead" class="compared">{ said }<small data-testid="lead-more">{ more }</small></p> }

@@ -1,7 +1,6 @@
 //! The knob of a picture: a slider for a quantity, and labelled segments for named alternatives.
 
 use crate::state::{Command, Scene, when};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::numbers::decimal;
@@ -31,12 +30,21 @@ pub fn use_knob(scene: &Scene) -> Option<(Rc<Knob>, usize)> {
     (*knob).clone().map(|knob| (Rc::clone(&knob), turned.map_or(knob.chosen, |turned| turned.choice)))
 }
 
+/// The outcomes of this run and of the one before the knob was turned, as far as they are known and are the knob's doing alone.
+#[hook]
+pub fn use_outcomes(scene: &Scene) -> Rc<[Option<Rc<Outcome>>; 2]> {
+    let is_compared = scene.ui.turned.is_some() && scene.frame.session().inputs().is_empty();
+    let ends = [&scene.frame.ending, &scene.frame.baseline].map(|end| end.clone().filter(|_| is_compared));
+    use_memo(ends, |ends| ends.each_ref().map(|end| Some(Rc::new(Outcome::of(end.as_ref()?)))))
+}
+
 #[component]
 fn Control(scene: &Scene) -> Html {
+    let outcomes = use_outcomes(scene);
     let Some((knob, chosen)) = use_knob(scene) else { return html! {} };
     // A figure and a lecture have one line for it, beside other controls.
     let is_compact = scene.ui.embed.is_some() || scene.ui.present.is_some();
-    if knob.is_numeric || is_compact { slider(scene, &knob, chosen) } else { segments(scene, &knob, chosen) }
+    if knob.is_numeric || is_compact { slider(scene, &knob, chosen) } else { segments(scene, &knob, chosen, &outcomes) }
 }
 
 fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
@@ -55,18 +63,9 @@ fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     }
 }
 
-/// The outcomes of the values that were tried, by their indices.
-pub fn outcomes(scene: &Scene, knob: &Knob) -> BTreeMap<usize, Rc<Outcome>> {
-    let Some(turned) = &scene.ui.turned else { return BTreeMap::new() };
-    let is_untouched = scene.frame.session().inputs().is_empty();
-    let known = [(knob.chosen, &scene.frame.baseline), (turned.choice, &scene.frame.ending)].into_iter();
-    let known =
-        known.filter(|_| is_untouched).filter_map(|(index, end)| Some((index, Rc::new(Outcome::of(end.as_ref()?)))));
-    turned.tried.clone().into_iter().chain(known).collect()
-}
-
-fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
-    let tried = outcomes(scene, knob);
+fn segments(scene: &Scene, knob: &Knob, chosen: usize, outcomes: &[Option<Rc<Outcome>>; 2]) -> Html {
+    let mut tried = scene.ui.turned.as_ref().map(|turned| turned.tried.clone()).unwrap_or_default();
+    tried.extend([chosen, knob.chosen].into_iter().zip(outcomes).filter_map(|(index, it)| Some((index, it.clone()?))));
     // Each segment shows the measure of the headline, or else one in which any value differs.
     let differences = |outcome: &Rc<Outcome>| Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label);
     let measure = tried.get(&chosen).into_iter().chain(tried.values()).find_map(differences);

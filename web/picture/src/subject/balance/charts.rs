@@ -153,7 +153,7 @@ pub fn history(pen: &mut SvgBuilder, canvas: &Canvas, recent: &Recent, area: Are
 /// A track for each name, with its share of the decisions; returns the room of the tracks and the height of one.
 fn tracks(pen: &mut SvgBuilder, canvas: &Canvas, area: Area, names: &[&str], rows: &[Option<usize>]) -> (Area, f64) {
     let (kind, each) = (TextStyle::new(11.0, Colour::Soft), area.height / names.len().max(1) as f64);
-    let left = names.iter().map(|name| width(kind, name)).fold(0.0, f64::max).min(area.width * 0.6);
+    let left = names.iter().map(|name| width(kind, name)).fold(0.0, f64::max).min(area.width * 0.66);
     let track = Area::new(area.x + left + 6.0, area.y, area.width - left - 46.0, area.height);
     for (row, name) in names.iter().enumerate() {
         let y = area.y + each * (row as f64 + 0.5);

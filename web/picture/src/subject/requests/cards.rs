@@ -3,7 +3,7 @@
 use super::gauge::{Gauge, Reading};
 use super::model::Layer;
 use crate::numbers::length;
-use crate::parts::{arrow, heading, inside, label, not_yet, small, width};
+use crate::parts::{arrow, heading, inside, label, not_yet, small, width, without_aside};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
 use crate::text::Text;
@@ -20,12 +20,14 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, place: usize, 
         pen.rect(area.inset(0.5, 0.5), 10.0, not_yet());
         let title = canvas.fill(Text::RequestsOff, &[&gauge.title]);
         label(pen, (inner.x, inner.y + 13.0), heading(), inner.width, &title);
-        return lines(pen, inner.split_top(24.0, 0.0).1, small(), canvas.translate(Text::RequestsNoGuard));
+        let (below, note) = (inner.split_top(24.0, 0.0).1, canvas.translate(Text::RequestsNoGuard));
+        return lines(pen, below, small(), if fits(below, note) { note } else { "" });
     }
     pen.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
     let title =
         TextStyle::new(if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
-    label(pen, (inner.x, inner.y + 12.0), title, inner.width, &gauge.title);
+    let is_too_long = width(TextStyle { size: 11.0, ..title }, without_aside(&gauge.title)) > inner.width;
+    label(pen, (inner.x, inner.y + 12.0), title, inner.width, if is_too_long { gauge.family } else { &gauge.title });
     let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
     match place {
         0 => attempts(pen, canvas, layer, body),
@@ -36,9 +38,17 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, place: usize, 
 /// A text in as many lines as the area has.
 fn lines(pen: &mut SvgBuilder, area: Area, kind: TextStyle, text: &str) {
     let most = (area.height / 15.0) as usize;
+    if most == 1 {
+        return label(pen, (area.x, area.y + 12.0), kind, area.width, text);
+    }
     for (place, line) in Font::plain(kind.size).wrap(text, area.width, most).iter().take(most).enumerate() {
         pen.text(area.x, area.y + 12.0 + 15.0 * place as f64, kind, line);
     }
+}
+
+fn fits(area: Area, note: &str) -> bool {
+    let most = (area.height / 15.0) as usize;
+    Font::plain(small().size).wrap(note, area.width, most + 1).len() <= most
 }
 
 /// A disc for each attempt that a request may take, filled as far as requests have come lately.
@@ -53,8 +63,12 @@ fn attempts(pen: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Area) {
         (None, None) => canvas.fill(Text::RequestsUpTo, &[&most]),
     };
     let note_in = |pen: &mut SvgBuilder, area: Area| {
-        let fits = Font::plain(small().size).wrap(&note, area.width, 9).len() <= (area.height / 15.0) as usize;
-        lines(pen, area, small(), &if fits { note.clone() } else { canvas.fill(Text::RequestsUpTo, &[&most]) });
+        lines(
+            pen,
+            area,
+            small(),
+            &if fits(area, &note) { note.clone() } else { canvas.fill(Text::RequestsUpTo, &[&most]) },
+        );
     };
     if area.height < 40.0 {
         return note_in(pen, area);

@@ -16,6 +16,8 @@ const READINGS: usize = 3;
 /// The policies of one family.
 pub struct Gauge {
     pub title: String,
+    /// What stands for a title that has no room.
+    pub family: &'static str,
     pub is_on: bool,
     /// One for each policy, or for each source where these differ.
     pub readings: Vec<Reading>,
@@ -56,6 +58,7 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else { return Vec::new() };
     let gauge = |family, names: Vec<&str>, readings| Gauge {
         is_on: !names.is_empty(),
+        family: lang.translate(family),
         title: if names.is_empty() { lang.translate(family).to_owned() } else { names.join(" + ") },
         readings,
     };

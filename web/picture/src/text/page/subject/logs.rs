@@ -29,7 +29,7 @@ sections! { $ logs_picture:
     LogsConflict: "From index {0} on it conflicts with the leader's log.", "从索引 {0} 起与领导者的日志冲突。";
     LogsNeedsSnapshot: "Needs entry {0}, which the leader has only in its snapshot.", "需要条目 {0}，但领导者只在快照里有它。";
     LogsBehind: "Lacks entries from index {0} on.", "缺少索引 {0} 起的条目。";
-    LogsFollows: "Keeps up with the leader's log.", "与领导者的日志保持一致。";
+    LogsFollows: "Matches the leader.", "与领导者的日志保持一致。";
     LogsEmpty: "It has no entries.", "没有任何条目。";
     LogsEnds: "Its log ends at index {0}.", "日志止于索引 {0}。";
     LogsOf: "{0}: {1}", "{0}：{1}";
