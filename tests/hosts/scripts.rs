@@ -21,7 +21,7 @@ fn pick(task, nodes) {
 }";
 
 /// What a queue's script does on its line 4, from the task with id 5 on.
-const MISTAKES: [&str; 20] = [
+const MISTAKES: [&str; 21] = [
     "loop {}",
     "let n = 0; while n >= 0 { n += 1; }",
     "key(task, now)",
@@ -39,6 +39,7 @@ const MISTAKES: [&str; 20] = [
     "random()",
     "count += 1; count",
     "if task.work > 1: 2",
+    "function size(task) { 1 }",
     "cuont",
     "sleep(100)",
     r#"import "file" as file;"#,

@@ -66,7 +66,7 @@ pub(crate) fn merged(mut rest: &[TimelineMark], near: f64) -> impl Iterator<Item
 /// The gravest mark of a group; of those that are equally grave, the first.
 fn gravest(group: &[TimelineMark]) -> &TimelineMark {
     let find = |mark| group.iter().find(|notable| notable.mark == mark);
-    [Mark::Crash, Mark::Office, Mark::Down, Mark::Back].into_iter().find_map(find).unwrap_or(&group[0])
+    [Mark::Crash, Mark::Down, Mark::Office, Mark::Back].into_iter().find_map(find).unwrap_or(&group[0])
 }
 
 /// The class and the sign of a group.
