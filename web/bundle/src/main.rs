@@ -43,7 +43,7 @@ fn main() -> Result<()> {
         Part::Programs => write_programs(root, &site, profile),
         Part::Site => {
             write_programs(root, &site, profile)?;
-            single::write(&site, profile)?;
+            single::write(root, &site, profile)?;
             offline::write(root, &site)?;
             if profile == Profile::Release { check_no_local_paths(root, &site) } else { Ok(()) }
         }

@@ -13,7 +13,11 @@ use sha2::{Digest as _, Sha256};
 use flate2::Compression;
 use xtask::programs::{Profile, SCRIPT};
 
-use crate::{page::attribute, pages, sizes};
+use crate::{
+    packed::{ENDING, write_unpacker},
+    page::attribute,
+    pages, sizes,
+};
 
 /// The page's path in the site.
 pub const TEMPLATE: &str = "embed/offline.tpl";
@@ -24,7 +28,7 @@ const START: &str = include_str!("single/start.js");
 ///
 /// # Errors
 /// When `embed/` is another page than before, or a file of it is missing.
-pub fn write(dist: &Path, profile: Profile) -> Result<()> {
+pub fn write(root: &Path, dist: &Path, profile: Profile) -> Result<()> {
     let page = text(dist, "embed/index.html")?;
     let within = |file: &str| sizes::within("embed", file);
     let files: Vec<String> = sizes::painted_with(&page).iter().map(|file| within(file)).collect();
@@ -36,7 +40,15 @@ pub fn write(dist: &Path, profile: Profile) -> Result<()> {
     let level = if profile == Profile::Release { Compression::best() } else { Compression::fast() };
     let packed = |file: &str| sizes::gzipped(&fs::read(dist.join(file))?, level);
     let (program, interpreter) = (packed(&named("data-wasm")?)?, packed(&(within(engine) + SCRIPT))?);
-    let template = template(dist, &files, &script, [("program", &program), ("interpreter", &interpreter)])?;
+    let mut parts = match write_unpacker(root, dist, profile)? {
+        Some(decoder) => {
+            let smaller = fs::read(dist.join(named("data-wasm")? + ENDING))?;
+            vec![("decoder", packed(&decoder)?), ("program", smaller)]
+        }
+        None => vec![("program", program.clone())],
+    };
+    parts.push(("interpreter", interpreter));
+    let template = template(dist, &files, &script, &parts)?;
     let loaded = files.iter().chain([&start, &script]).map(|file| Ok(packed(file)?.len())).sum::<Result<usize>>()?;
     let told = serde_json::json!({
         "element": packed(pages::PLAIN)?.len(),
@@ -48,7 +60,7 @@ pub fn write(dist: &Path, profile: Profile) -> Result<()> {
 }
 
 /// The page with `files`, its styles and scripts, within it, and the programs that are `packed`.
-fn template(dist: &Path, files: &[String], script: &str, packed: [(&str, &[u8]); 2]) -> Result<String> {
+fn template(dist: &Path, files: &[String], script: &str, packed: &[(&str, Vec<u8>)]) -> Result<String> {
     let mut styles = String::new();
     let mut scripts = Vec::new();
     for file in files {
@@ -57,9 +69,10 @@ fn template(dist: &Path, files: &[String], script: &str, packed: [(&str, &[u8]);
             _ => scripts.push(text(dist, file)?),
         }
     }
-    let element =
-        |(kind, bytes)| format!("<script type=\"text/plain\" data-{kind}>{}</script>\n", STANDARD.encode(bytes));
-    assembled(&styles, &scripts, &packed.map(element).concat(), &(text(dist, script)? + START))
+    let element = |(kind, bytes): &(&str, Vec<u8>)| {
+        format!("<script type=\"text/plain\" data-{kind}>{}</script>\n", STANDARD.encode(bytes))
+    };
+    assembled(&styles, &scripts, &packed.iter().map(element).collect::<String>(), &(text(dist, script)? + START))
 }
 
 fn assembled(styles: &str, scripts: &[String], parts: &str, program: &str) -> Result<String> {

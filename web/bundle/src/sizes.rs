@@ -34,7 +34,7 @@ const PRINTED: usize = 360_000;
 /// The most that the script of the figure element may weigh, in gzip.
 const ELEMENT: usize = 6_000;
 /// The most that a figure in one file may weigh before its run is filled in, in gzip, with the interpreter.
-const SINGLE_FILE: usize = 3_060_000;
+const SINGLE_FILE: usize = 2_600_000;
 /// What a page fetches of the ES module.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
 /// A folder with more pages than this is one line of the table, and the heaviest of its pages stands for all.
