@@ -57,6 +57,20 @@ async fn a_low_window_has_a_drawer_beside_a_picture_that_can_be_read() -> Result
 
 #[tokio::test]
 #[ignore = "with --all"]
+async fn the_cause_of_a_violation_may_be_a_mistake() -> Result<()> {
+    visit("why_mistake", async |page| {
+        page.as_a_newcomer().await?;
+        page.open_at("figure-8", Time(200_000)).await?;
+        page.client.find(fantoccini::Locator::Css("[data-testid=knob-1]")).await?.click().await?;
+        page.says("lead-do", &["Show why"]).await?;
+        page.click("lead-do").await?;
+        page.says("why-mistake", &["committed by counting"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
 async fn a_policy_by_hand_ends_the_claims_of_headline_and_knob() -> Result<()> {
     visit("policy_by_hand", async |page| {
         page.as_a_newcomer().await?;
