@@ -10,7 +10,7 @@ use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 
 /// Seconds of watching after the start, after a highlight, and before the next.
-const OPENING_S: u64 = 3;
+const OPENING_S: u64 = 2;
 const AFTERMATH_S: u64 = 5;
 const RUN_UP_S: u64 = 1;
 /// A quiet stretch takes this long to watch, or up to 2.5 times as long, in microseconds.
