@@ -110,7 +110,7 @@
     const target = document.getElementById(idOf(location.hash));
     const isOpen = (question) => {
       if (target && question.compareDocumentPosition(target) === Node.DOCUMENT_POSITION_FOLLOWING) passed.add(question);
-      return !passed.has(question) && !(question.dataset.place in kept);
+      return !passed.has(question) && !["", "-passed"].some((ending) => question.dataset.place + ending in kept);
     };
     // The page for printing has all lessons, and folds nothing.
     const [first] = all("main > h1").length > 1 ? [] : all(".question").filter(isOpen);
@@ -121,7 +121,7 @@
     return target;
   };
   const pass = (question) => {
-    passed.add(question);
+    keep(`${question.dataset.place}-passed`, true);
     fold();
   };
   fold();

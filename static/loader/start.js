@@ -7,9 +7,14 @@ const located = (/** @type {string | undefined} */ path) => new URL(path ?? "", 
 const isEmbedded = document.documentElement.hasAttribute("data-embed");
 
 /** A figure's element waits for as long as it hears of its frame. @param {number} [share] */
+function postProgress(share) {
+  if (isEmbedded && parent !== window) parent.postMessage({ switchyard: 1, event: "progress", share }, "*");
+}
+
+/** @param {number} [share] */
 function report(share) {
   showProgress(share);
-  if (isEmbedded && parent !== window) parent.postMessage({ switchyard: 1, event: "progress", share }, "*");
+  postProgress(share);
 }
 
 let percent = -1;
@@ -29,6 +34,8 @@ function onMiss() {
 // boot.js has said so to a browser that is too old.
 if (!document.documentElement.hasAttribute("data-old")) {
   beginWaiting();
+  // Also where the program is cached: a slow computer may take long to compile it.
+  postProgress();
   const program = compiled(located(wasm), { onMiss, onBytes }).catch((error) => {
     if (error instanceof Refused) Reflect.get(window, "switchyardSite")?.missing(located(wasm));
     throw error;

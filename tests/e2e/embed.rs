@@ -199,14 +199,43 @@ async fn a_figure_fits_its_slide_passes_its_keys_on_and_follows_a_dark_switch() 
         figure(page, "state()").await?;
         page.holds("a full slide", "one('section').offsetHeight > 500 && one('section').offsetHeight <= 600").await?;
         page.ask::<()>("document.body.className = 'dark'", vec![]).await?;
-        let frame = "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')";
-        let frame: Value = page.ask(frame, vec![]).await?;
-        let id = frame.as_object().and_then(|frame| frame.values().next()?.as_str()).context("a frame")?;
-        fantoccini::elements::Element::from_element_id(page.client.clone(), id.to_owned().into()).enter_frame().await?;
+        enter_figure(page).await?;
         page.holds("the dark theme", "document.documentElement.dataset.theme === 'dark'").await?;
         page.find("scrubber").await?.send_keys(&fantoccini::key::Key::PageDown).await?;
         page.client.enter_parent_frame().await?;
-        page.holds("the key", "window.turned === 34").await
+        page.holds("the key", "window.turned === 34").await?;
+
+        let laboratory = "const figure = document.querySelector('switchyard-figure');
+            figure.setAttribute('views', 'operations'); figure.setAttribute('scenario', 'lock-without-fencing')";
+        page.ask::<()>(laboratory, vec![]).await?;
+        page.holds("the laboratory's figure", "heard.ready.length > 1").await?;
+        enter_figure(page).await?;
+        page.client.find(fantoccini::Locator::Css("body")).await?.send_keys(&fantoccini::key::Key::PageUp).await?;
+        page.client.enter_parent_frame().await?;
+        page.holds("its key", "window.turned === 33").await
     })
     .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result<()> {
+    visit("a_silent_frame", async |page| {
+        // A frame that its host forbids is as silent as one without scripts. The 20 s of waiting are cut short.
+        let head = "<script>const wait = setTimeout, make = document.createElement.bind(document);
+            setTimeout = (work, ms) => wait(work, Math.min(ms, 300));
+            document.createElement = (name) => Object.assign(make(name), name === 'iframe' ? { sandbox: '' } : {})</script>";
+        let host = Host::serve("silent", head, &element(page, "scenario=\"leader-crash\" autoplay"))?;
+        page.client.goto(&host.server.address()).await?;
+        page.holds("the error", "heard.error?.[0].message.includes('X-Frame-Options') && one('#still').checkVisibility()").await?;
+        page.complaints().await.map(drop)
+    })
+    .await
+}
+
+async fn enter_figure(page: &Page) -> Result<()> {
+    let frame = "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')";
+    let frame: Value = page.ask(frame, vec![]).await?;
+    let id = frame.as_object().and_then(|frame| frame.values().next()?.as_str()).context("a frame")?;
+    Ok(fantoccini::elements::Element::from_element_id(page.client.clone(), id.to_owned().into()).enter_frame().await?)
 }

@@ -118,6 +118,8 @@ async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
         open(page, "en/log.html").await?;
         page.client.find(Locator::Css(".skip-question")).await?.click().await?;
         page.holds("what follows a skipped question", unfolded).await?;
+        open(page, "en/log.html").await?;
+        page.holds("the same after a reload", unfolded).await?;
         open(page, "en/partition.html#words-and-signs").await?;
         page.holds("the section of an old address", "one('#summary').checkVisibility() && scrollY > 0").await
     })

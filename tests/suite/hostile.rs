@@ -164,7 +164,7 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
             Err(error) => return refused(&error),
         };
         prop_assert!(wanted.embed.stage || wanted.embed.panel.is_some());
-        prop_assert!((44..2_000).contains(&wanted.embed.height(600.0)));
+        prop_assert!((44..2_000).contains(&wanted.embed.height(600.0, None)));
         match (EmbedOptions { at: wanted.at.map(|at| at.min(FOLLOWED)), ..wanted.clone() }).open() {
             Ok((player, ui)) => {
                 prop_assert!(wanted.autoplay || !player.playing());

@@ -77,6 +77,12 @@ pub enum Verdict {
 }
 
 impl Candidate {
+    /// The score of the one that a decision chose.
+    #[doc(hidden)]
+    pub fn chosen_score<'a>(candidates: impl IntoIterator<Item = &'a Self>) -> Option<i64> {
+        candidates.into_iter().find(|it| it.verdict == Verdict::Chosen).map(|it| it.score)
+    }
+
     /// A node that was weighed; the caller marks the chosen one.
     pub fn node(node: NodeId, score: i64) -> Self {
         Self { who: CandidateId::Node(node), score, verdict: Verdict::Passed }

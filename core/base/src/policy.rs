@@ -151,6 +151,12 @@ impl<F: Family> Policy<F> {
         &mut self.script
     }
 
+    /// Its parameters, each with its value.
+    #[doc(hidden)]
+    pub fn params(&self) -> impl Iterator<Item = (&'static Param, &Value)> + Clone {
+        self.entry().params.iter().zip(&self.values.0)
+    }
+
     /// Sets one parameter.
     ///
     /// # Errors
@@ -231,7 +237,7 @@ impl<F: Family> PartialEq for Policy<F> {
 impl<F: Family> fmt::Debug for Policy<F> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut shown = f.debug_struct(self.key());
-        for (param, value) in self.entry().params.iter().zip(&self.values.0) {
+        for (param, value) in self.params() {
             shown.field(param.key, value);
         }
         if let Some(script) = &self.script {
@@ -247,10 +253,9 @@ impl<F: Family> Serialize for Policy<F> {
         if let Some(script) = self.script() {
             return serializer.collect_map([(script::KEY, script)]);
         }
-        let is_written = |(param, value): &(&Param, &Value)| {
-            !F::LATER_PARAMS.contains(&param.key) || **value != param.kind.default()
-        };
-        let written: Vec<_> = self.entry().params.iter().zip(&self.values.0).filter(is_written).collect();
+        let is_written =
+            |(param, value): &(&Param, &Value)| !(F::LATER_PARAMS.contains(&param.key) && param.is_default(value));
+        let written: Vec<_> = self.params().filter(is_written).collect();
         if written.is_empty() {
             return serializer.serialize_str(self.key());
         }

@@ -74,7 +74,7 @@ impl Protocols for Consensus {
     }
 
     fn mistake(policy: &ControlPolicy) -> Option<&'static str> {
-        match policy.entry().params.iter().zip(&policy.values().0).find(|(param, _)| param.key == MISTAKE)? {
+        match policy.params().find(|(param, _)| param.key == MISTAKE)? {
             (Param { kind: ParamKind::Choice { options, .. }, .. }, Value::Choice(place @ 1..)) => {
                 Some(options[*place])
             }
@@ -94,7 +94,7 @@ impl Protocols for Consensus {
         }
         for (key, value) in shared {
             let mut own = policy.entry().params.iter().zip(&policy.values().0);
-            if own.any(|(param, own)| param.key == key && *own == param.kind.default() && param.kind.allows(&value)) {
+            if own.any(|(param, own)| param.key == key && param.is_default(own) && param.kind.allows(&value)) {
                 policy = policy.with(key, value);
             }
         }

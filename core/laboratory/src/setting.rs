@@ -44,7 +44,7 @@ pub(super) fn needed(
     mut found: ControlPolicy,
     holds: &mut dyn FnMut(&ControlPolicy) -> bool,
 ) -> ControlPolicy {
-    for (param, value) in given.entry().params.iter().zip(&given.values().0) {
+    for (param, value) in given.params() {
         let back = found.clone().with(param.key, value.clone());
         if back != found && back.build().check().is_ok() && holds(&back) {
             found = back;
@@ -55,7 +55,7 @@ pub(super) fn needed(
 
 /// True for a protocol that answers reads at once, and so does not guarantee that they are fresh.
 pub(super) fn reads_locally(control: &ControlPolicy) -> bool {
-    control.entry().params.iter().zip(&control.values().0).any(|(param, value)| match (param.kind, value) {
+    control.params().any(|(param, value)| match (param.kind, value) {
         (ParamKind::Choice { options, .. }, Value::Choice(place)) => param.key == "reads" && options[*place] == "local",
         _ => false,
     })

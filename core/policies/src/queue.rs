@@ -49,6 +49,8 @@ mod one_machine;
 mod one_worker;
 
 pub use levels::level_of;
+#[doc(hidden)]
+pub use mlfq::LevelDiscipline;
 
 use switchyard_base::candidate::{CANDIDATES, Candidate, Verdict};
 use switchyard_base::clock::{Duration, Time};

@@ -17,8 +17,8 @@ use metrics::{AnswerFormat, answer};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::order::Sort as _;
-use switchyard_base::policy::{Family as _, ParamKind, Value};
-use switchyard_policies::queue::{Queue, QueuePolicy};
+use switchyard_base::policy::{ParamKind, Value};
+use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{Additions, Bursts, Io, IoBurst, RunConfig, Source, TaskSpec};
 use switchyard_world::world::World;
 use weights::{Weight, read_weights};
@@ -158,28 +158,27 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     if name == "priority_rr" {
         policy = policy.with("preemptive", Value::Flag(true));
     }
-    // The parameters of these are read already, under the names that cases give them; only later ones remain.
-    let spelt_otherwise = timeshare::policy(key, &params)?;
-    let is_unread = |key: &str| spelt_otherwise.is_none() || Queue::LATER_PARAMS.contains(&key);
-    let mut policy = spelt_otherwise.clone().unwrap_or(policy);
+    if let Some(policy) = timeshare::policy(key, &params)? {
+        return Ok(policy);
+    }
     let named = match name {
         "priority_nonpreemptive" => Some(("preemptive", Value::Flag(false))),
         "priority_preemptive" | "priority_preemptive_resume" => Some(("preemptive", Value::Flag(true))),
         "dm" | "deadline_monotonic" => Some(("by", Value::Choice(1))),
         _ => None,
     };
-    for param in policy.entry().params.iter().filter(|param| named.as_ref().is_none_or(|(key, _)| *key != param.key)) {
-        if is_unread(param.key)
-            && let Some(given) = params.optional(param.key)?
-        {
+    with_params(policy, named.into_iter().collect(), &params)
+}
+
+/// The policy with the values in `known`, and with what the case gives for its other parameters under their own names.
+fn with_params(mut policy: QueuePolicy, known: Vec<(&str, Value)>, params: &JsonInput) -> Result<QueuePolicy, Problem> {
+    for param in policy.entry().params.iter().filter(|param| known.iter().all(|(key, _)| *key != param.key)) {
+        if let Some(given) = params.optional(param.key)? {
             let value = read_param(&given, &param.kind)?;
             policy.set(param.key, value).map_err(|message| given.problem(message))?;
         }
     }
-    Ok(match named {
-        Some((key, value)) => policy.with(key, value),
-        None => policy,
-    })
+    Ok(known.into_iter().fold(policy, |policy, (key, value)| policy.with(key, value)))
 }
 
 fn read_param(given: &JsonInput, kind: &ParamKind) -> Result<Value, Problem> {

@@ -154,6 +154,15 @@ impl Predicate {
         self.test.has_figure()
     }
 
+    /// The metric of `expect` and the number, when it is one comparison of the two.
+    #[doc(hidden)]
+    pub fn metric_and_bound(&self) -> Option<(&str, f64)> {
+        match &self.test {
+            Test::Compare(Quantity::Figure(metric), _, Quantity::Number(bound)) => Some((&metric.text, *bound)),
+            _ => None,
+        }
+    }
+
     /// What it waits for, when it is true as soon as one of these happens, and only then.
     pub fn happening(&self) -> Option<EventCategory> {
         match self.test {

@@ -11,6 +11,7 @@ pub mod offline;
 use crate::panel::Tab;
 use crate::player::Player;
 use crate::share::{self, ViewRequest};
+use crate::subject::Picture;
 use crate::text::Lang;
 use crate::theme::Theme;
 use crate::views::{Embed, FOOT};
@@ -143,11 +144,11 @@ impl EmbedOptions {
 
     /// How high the figure wants to be where it is so wide, in CSS pixels. On a phone an exercise stands under its figure;
     /// its own height is known where it is drawn.
-    pub fn height(&self, width: f64, drawn: Option<u32>) -> u32 {
+    pub fn height(&self, width: f64, drawn: Option<u32>, picture: Option<Picture>) -> u32 {
         match self.exercise {
-            None => self.embed.height(width),
-            Some(_) if width < SCREEN.0 => self.embed.height(width) + drawn.unwrap_or(420),
-            Some(_) => SCREEN.1 + Embed { stage: false, controls: false, ..self.embed }.height(width) - FOOT,
+            None => self.embed.height(width, picture),
+            Some(_) if width < SCREEN.0 => self.embed.height(width, picture) + drawn.unwrap_or(420),
+            Some(_) => SCREEN.1 + Embed { stage: false, controls: false, ..self.embed }.height(width, picture) - FOOT,
         }
     }
 

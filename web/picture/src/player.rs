@@ -135,8 +135,15 @@ impl Player {
         Ok(())
     }
 
+    /// Waits at the moment at which an exercise opens.
+    pub fn open_exercise_at(&mut self, at: Time) {
+        self.pace_for_exercise();
+        self.seek(at);
+        self.set_playing(false);
+    }
+
     /// Plays fast enough for an exercise, which is worked through to its end: a protocol alone would play a message a second.
-    pub fn pace_for_exercise(&mut self) {
+    pub(crate) fn pace_for_exercise(&mut self) {
         const LONGEST_US: u64 = 80_000_000;
         let length = self.session.borrow().until().since(Time::ZERO);
         self.speed = self.speed.max(Speed::taking(length, LONGEST_US));

@@ -36,6 +36,10 @@ use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
 
+/// The usual [`Picture::main_height`], and that of a main part which is a single row.
+pub(crate) const MAIN_TALL: u32 = 420;
+const MAIN_ROW: u32 = 300;
+
 /// The picture of a subject.
 #[derive(Clone, Copy)]
 pub struct Picture {
@@ -43,6 +47,8 @@ pub struct Picture {
     pub draw: fn(&mut SvgBuilder, &Canvas) -> f64,
     /// Draws its main part alone, with which a lesson begins, and returns the height that it took.
     pub main: fn(&mut SvgBuilder, &Canvas) -> f64,
+    /// The height of a stage that shows the main part alone, in CSS pixels.
+    pub main_height: u32,
     /// What just happened to the subject; at the end of the run its result, with the number.
     pub caption: fn(&Frame, Lang) -> StageCaption,
     /// What is drawn, in sentences for a screen reader.

@@ -2,7 +2,7 @@
 
 use crate::panel::Tab;
 use crate::still::Kind;
-use switchyard::subject::PictureKind;
+use crate::subject::{MAIN_TALL, Picture};
 
 /// The height of the line of links below a figure, in CSS pixels.
 pub const FOOT: u32 = 44;
@@ -52,16 +52,11 @@ impl Embed {
         panel.map_or(Self { subject: kind == Kind::Subject, ..Self::STAGE }, alone)
     }
 
-    /// How much of [`Self::height`] it does not need: the main part of these pictures is a single row.
-    pub fn spare(self, subject: PictureKind) -> u32 {
-        if self.main_only && matches!(subject, PictureKind::Queue | PictureKind::Requests) { 120 } else { 0 }
-    }
-
-    /// How high it wants to be where it is so wide, in CSS pixels.
-    pub fn height(self, width: f64) -> u32 {
+    /// How high it wants to be where it is so wide, in CSS pixels; `picture` is that of its scenario, once that is known.
+    pub fn height(self, width: f64, picture: Option<Picture>) -> u32 {
         let stage = match width {
             _ if !self.stage => 0,
-            _ if self.main_only => 420,
+            _ if self.main_only => picture.map_or(MAIN_TALL, |picture| picture.main_height),
             // The page's own knob stands above it, and both have to be in sight on a laptop.
             640.0.. if !self.knob => 400,
             ..640.0 => 600,

@@ -262,6 +262,7 @@ fn prune(out: &Path) -> Result<()> {
 fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], lang: Lang) -> Result<()> {
     // The element that wakes figures up is made beside this.
     let element = sources().join("scripts/figure.js").is_file();
+    let old_anchors = (book.place == Place::Lessons).then(|| source(learn::anchors::LIST)).transpose()?;
     let mut found = Vec::new();
     let mut files: Vec<_> =
         fs::read_dir(out)?.map(|entry| entry.map(|entry| entry.path())).collect::<Result<_, _>>()?;
@@ -273,8 +274,8 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
         page = page.replace("[[header]]", &frame::header(Some(book.place), lang, "../[[other-folder]]/[[file]]"));
         let print = if book.printed { contents::PRINT } else { "" };
         page = page.replace("[[print-link]]", print);
-        if book.place == Place::Lessons {
-            page = learn::anchors::with_old(&format!("{}/{file}", folder_of(lang)), page)?;
+        if let Some(list) = &old_anchors {
+            page = learn::anchors::with_old(list, &format!("{}/{file}", folder_of(lang)), page);
         }
         if !element {
             page = page.replace(ELEMENT, "");

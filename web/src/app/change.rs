@@ -91,9 +91,7 @@ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     });
     let task = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
     let mut player = Player::new(task.scenario().clone()).ok()?;
-    player.pace_for_exercise();
-    player.seek(task.assignment.file().at);
-    player.set_playing(false);
+    player.open_exercise_at(task.assignment.file().at);
     ui.tab = panel::fitting(ui.tab, &player.session().borrow());
     ui.writing = EditorState::of(task.scenario(), Some(&task));
     ui.task = Some(Rc::new(task));

@@ -19,6 +19,7 @@ use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::host_messages::{Order, events};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::ViewRequest;
+use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
@@ -182,9 +183,7 @@ impl App {
     /// Begins an exercise, paused at its moment.
     pub(super) fn begin_task(&mut self, task: Task) {
         if self.player.load(task.scenario().clone()).is_ok() {
-            self.player.pace_for_exercise();
-            self.player.seek(task.assignment.file().at);
-            self.player.set_playing(false);
+            self.player.open_exercise_at(task.assignment.file().at);
             self.ui_mut().task = Some(Rc::new(task));
             self.settle();
         }
@@ -202,7 +201,7 @@ impl App {
         let height = match &self.ui.writing {
             Some(_) => editor_height(browser::width()),
             None => {
-                wanted.height(browser::width(), browser::height_of(".task")) - wanted.embed.spare(self.frame.subject)
+                wanted.height(browser::width(), browser::height_of(".task"), Picture::of_subject(self.frame.subject))
             }
         };
         if height != self.embedding.height {

@@ -209,7 +209,7 @@ pub fn Chooser(props: &Props) -> Html {
 
 /// A policy as choosers take it.
 pub fn chosen<F: Family>(policy: &Policy<F>) -> PolicyView {
-    let params = policy.entry().params.iter().zip(&policy.values().0);
+    let params = policy.params();
     PolicyView { key: policy.key(), params: params.map(|(param, value)| (param.key, value.clone())).collect() }
 }
 

@@ -128,9 +128,8 @@ fn caption(lang: Lang, scale: Scale, candidates: &[Candidate]) -> String {
 
 /// How far the plan that was chosen may be from the best.
 fn gap(lang: Lang, scale: Option<Scale>, candidates: &[Candidate], bound: i64) -> String {
-    let chosen = candidates.iter().find(|candidate| candidate.verdict == Verdict::Chosen);
-    match chosen.zip(scale) {
-        Some((chosen, scale)) => lang.fill(Text::SearchGap, &[&scale.shown((chosen.score - bound).abs())]),
+    match Candidate::chosen_score(candidates).zip(scale) {
+        Some((chosen, scale)) => lang.fill(Text::SearchGap, &[&scale.shown((chosen - bound).abs())]),
         None => lang.translate(Text::SearchUnproved).to_owned(),
     }
 }

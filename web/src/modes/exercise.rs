@@ -13,6 +13,7 @@ use crate::{address, browser};
 use prediction::Prediction;
 use switchyard::exercise::{Goal, RuleViolation, Words};
 use switchyard::expect;
+use switchyard::predicate::Predicate;
 use switchyard_picture::numbers::{seconds, short, stamp};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::exercise::label;
@@ -29,6 +30,7 @@ pub fn beside(scene: &Scene, task: &Task) -> Html {
     let tag = scene.ui.lang.tag();
     let frame = &scene.frame;
     let goals = task.goals(frame.view.now, frame.at_end());
+    let predicates = exercise.reach.iter().chain(&exercise.never).chain(&exercise.end);
     let foul = match &task.outcome {
         Some(Err(RuleViolation::TooMany(most))) => Some(scene.fill(Text::TaskTooMany, &[&most.to_string()])),
         Some(Err(RuleViolation::MayNot(name))) => {
@@ -50,13 +52,13 @@ pub fn beside(scene: &Scene, task: &Task) -> Html {
                 if let Some(code) = task.earlier_code().filter(|_| task.inputs.is_empty()) { { solved(scene, Text::SolvedEarlier, &code) } }
             </div>
             <ol class="goals">
-                { for goals.iter().zip(file.goals()).map(|(mark, words)| goal(scene, *mark, words)) }
+                { for goals.iter().zip(file.goals()).zip(predicates).map(|((mark, words), predicate)| goal(scene, *mark, words, predicate)) }
             </ol>
             if let Some(code) = task.code() {
                 { solved(scene, Text::Solved, code) }
             } else {
                 if let Some(foul) = foul { <p class="bad" role="status" data-testid="task-foul">{ foul }</p> }
-                { allowed_inputs::deeds(scene, exercise, task.inputs.len()) }
+                { allowed_inputs::deeds(scene, task) }
             }
         </section>
     }
@@ -71,16 +73,15 @@ fn hints(scene: &Scene, all: &[Words]) -> Html {
 }
 
 /// The present value of the metric that a goal compares, if it is one comparison with a number.
-fn measured(scene: &Scene, sentence: &str) -> Option<String> {
-    let (metric, bound) = sentence.split_once(['<', '>', '='])?;
+fn present_value(scene: &Scene, goal: &Predicate) -> Option<String> {
     // A bound of 0 or 1 asks whether something happens, which the mark tells.
-    bound.trim_start_matches('=').trim().parse::<f64>().ok().filter(|bound| ![0.0, 1.0].contains(bound))?;
-    let value = expect::value(&scene.frame.view, scene.frame.session().world(), metric.trim())?;
-    let is_time = expect::unit(metric.trim()) == Some(expect::Unit::Seconds);
+    let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;
+    let value = expect::value(&scene.frame.view, scene.frame.session().world(), metric)?;
+    let is_time = expect::unit(metric) == Some(expect::Unit::Seconds);
     value.is_finite().then(|| if is_time { seconds(value) } else { short(value, 2) })
 }
 
-fn goal(scene: &Scene, mark: Mark, goal: &Goal) -> Html {
+fn goal(scene: &Scene, mark: Mark, goal: &Goal, predicate: &Predicate) -> Html {
     let (class, said) = match mark {
         Mark::Open => ("open", Text::GoalOpen),
         Mark::Reached(_) => ("reached", Text::GoalReached),
@@ -88,7 +89,7 @@ fn goal(scene: &Scene, mark: Mark, goal: &Goal) -> Html {
     };
     let at = match mark {
         Mark::Reached(Some(at)) => Some(stamp(at)),
-        _ => measured(scene, &goal.when).map(|value| scene.fill(Text::GoalValue, &[&value])),
+        _ => present_value(scene, predicate).map(|value| scene.fill(Text::GoalValue, &[&value])),
     };
     html! {
         <li class={classes!(class)} data-testid="goal" data-mark={class}>

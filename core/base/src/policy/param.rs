@@ -151,6 +151,14 @@ impl fmt::Display for ParamKind {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Values(pub Vec<Value>);
 
+impl Param {
+    /// True when `value` is what it has unless it is set.
+    #[doc(hidden)]
+    pub fn is_default(&self, value: &Value) -> bool {
+        *value == self.kind.default()
+    }
+}
+
 impl Values {
     /// The length of time at `place`. Panics when the table entry says otherwise: entry and constructor stand together.
     pub fn duration(&self, place: usize) -> Duration {

@@ -5,7 +5,7 @@ use super::{Discipline, Rules};
 use crate::markup::Lang;
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Policy, Value};
-use switchyard_policies::queue::QueuePolicy;
+use switchyard_policies::queue::{LevelDiscipline, QueuePolicy};
 
 /// The most levels of a feedback queue that is worked by hand.
 const LEVELS_MAX: usize = 8;
@@ -109,13 +109,12 @@ impl Settings {
             "sjf" | "srtf" => self.next_burst = values.flag(0),
             "priority" if values.flag(0) => self.preempted_to_back = values.flag(5),
             "mlfq" => {
-                let level =
-                    |(quantum, level): (&Duration, i64)| match [7, 8].map(|it| values.integers(it).contains(&level)) {
-                        [true, _] => Level::Fcfs,
-                        [_, true] => Level::Sjf,
-                        _ => Level::Quantum(*quantum),
-                    };
-                let levels: Vec<_> = values.durations(1).iter().zip(1..=LEVELS_MAX as i64).map(level).collect();
+                let level = |(quantum, level): (&Duration, usize)| match LevelDiscipline::of(level, &values.0) {
+                    LevelDiscipline::RoundRobin => Level::Quantum(*quantum),
+                    LevelDiscipline::Fcfs => Level::Fcfs,
+                    LevelDiscipline::Sjf => Level::Sjf,
+                };
+                let levels: Vec<_> = values.durations(1).iter().zip(0..LEVELS_MAX).map(level).collect();
                 if !levels.is_empty() {
                     (self.levels, self.preempted_to_back) = (levels, values.flag(6));
                 }

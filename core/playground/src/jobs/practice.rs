@@ -8,7 +8,7 @@ use switchyard_base::order::Sort as _;
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::level_of;
 use switchyard_session::session::Session;
-use switchyard_trace::trace::{EventKind, Verdict};
+use switchyard_trace::trace::{Candidate, EventKind};
 
 /// The jobs of a table.
 pub const JOBS: usize = 4;
@@ -118,7 +118,7 @@ impl Moment {
 fn chosen_key(session: &Session, at: Time) -> Option<i64> {
     let trace = session.trace();
     let started = trace.iter().rfind(|event| event.at == at && matches!(event.kind, EventKind::TaskStarted { .. }))?;
-    trace.candidates(started.seq).find(|it| it.verdict == Verdict::Chosen).map(|it| it.score)
+    Candidate::chosen_score(trace.candidates(started.seq))
 }
 
 /// A discipline's key as the table's number.

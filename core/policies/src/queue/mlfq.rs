@@ -26,7 +26,7 @@ use super::levels::{LEVELS_MAX, Levels, Place, SPENT_MAX, TURN_MAX, raised};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_base::clock::{Duration, LONGEST, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Value};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "mlfq",
@@ -83,13 +83,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     ],
     build: |values| {
         let levels = values.integer(0) as usize;
-        let order = |level: i64| match [8, 7].map(|param| values.integers(param).contains(&level)) {
-            [true, _] => Order::Sjf,
-            [_, true] => Order::Fcfs,
-            _ => Order::RoundRobin,
-        };
         Box::new(Mlfq {
-            order: (1..=levels as i64).map(order).collect(),
+            order: (0..levels).map(|level| LevelDiscipline::of(level, &values.0)).collect(),
             preempted_to_back: values.flag(6),
             waiting: Levels::new(levels),
             quantum: of_each_level(levels, values.durations(1), Duration::SECOND),
@@ -107,12 +102,28 @@ fn of_each_level<T: Copy>(levels: usize, list: &[T], none: T) -> Vec<T> {
     list.iter().copied().chain(std::iter::repeat(last)).take(levels).collect()
 }
 
-/// The discipline within a level.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Order {
+/// The discipline within a level of `mlfq`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LevelDiscipline {
+    /// Round robin, with the level's quantum.
     RoundRobin,
+    /// First come, first served.
     Fcfs,
+    /// The least remaining work first.
     Sjf,
+}
+
+impl LevelDiscipline {
+    /// That of `level`, 0 being the highest, under the values of `mlfq`'s parameters. A level in both lists is SJF.
+    pub fn of<'a>(level: usize, values: impl IntoIterator<Item = &'a Value>) -> Self {
+        let is_listed =
+            |value: &Value| matches!(value, Value::Integers(levels) if levels.contains(&(level as i64 + 1)));
+        ENTRY.params.iter().zip(values).fold(Self::RoundRobin, |order, (param, value)| match param.key {
+            "fcfs_levels" if is_listed(value) => Self::Fcfs,
+            "sjf_levels" if is_listed(value) => Self::Sjf,
+            _ => order,
+        })
+    }
 }
 
 /// On a level of shortest first, where no slices are spent, this count marks a task that runs.
@@ -122,7 +133,7 @@ const RUNNING: i64 = SPENT_MAX;
 struct Mlfq {
     waiting: Levels,
     /// By level.
-    order: Vec<Order>,
+    order: Vec<LevelDiscipline>,
     quantum: Vec<Duration>,
     allotment: Vec<i64>,
     /// From boost to boost; zero for none.
@@ -146,7 +157,7 @@ impl Mlfq {
     /// The task that runs next, if that is on a level of shortest first.
     fn shortest(&self) -> Option<&Item> {
         let level = self.index_of(self.waiting.first()?).level;
-        let tasks = (self.order[level] == Order::Sjf).then(|| self.waiting.on_level(level))?;
+        let tasks = (self.order[level] == LevelDiscipline::Sjf).then(|| self.waiting.on_level(level))?;
         tasks.min_by_key(|item| (item.remaining, item.arrival, item.task))
     }
 
@@ -160,7 +171,7 @@ impl Mlfq {
 impl QueueDiscipline for Mlfq {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         let mut place = self.index_of(&item);
-        if self.order[place.level] != Order::RoundRobin {
+        if self.order[place.level] != LevelDiscipline::RoundRobin {
             place.spent = 0;
         }
         match reason {
@@ -204,8 +215,8 @@ impl QueueDiscipline for Mlfq {
         let place = self.index_of(item);
         match self.order[place.level] {
             // No task of its own level has a smaller key than one that runs.
-            Order::Sjf if place.spent == RUNNING => Place { turn: 0, ..place }.key(),
-            Order::Sjf => Place { turn: (item.remaining.0 as i64).min(TURN_MAX), ..place }.key(),
+            LevelDiscipline::Sjf if place.spent == RUNNING => Place { turn: 0, ..place }.key(),
+            LevelDiscipline::Sjf => Place { turn: (item.remaining.0 as i64).min(TURN_MAX), ..place }.key(),
             _ => place.key(),
         }
     }
@@ -217,7 +228,7 @@ impl QueueDiscipline for Mlfq {
     fn slice(&self, item: &Item) -> Option<Duration> {
         let level = self.index_of(item).level;
         let slice = if item.unspent.is_zero() { self.quantum[level] } else { item.unspent };
-        (self.order[level] == Order::RoundRobin).then_some(slice)
+        (self.order[level] == LevelDiscipline::RoundRobin).then_some(slice)
     }
 
     fn requeues_alone(&self) -> bool {
@@ -230,7 +241,7 @@ impl QueueDiscipline for Mlfq {
 
     fn block(&self, item: &mut Item) {
         let mut place = self.index_of(item);
-        let over = item.unspent.is_zero() && self.order[place.level] == Order::RoundRobin;
+        let over = item.unspent.is_zero() && self.order[place.level] == LevelDiscipline::RoundRobin;
         if self.stay {
             place.spent = 0;
             item.unspent = Duration::ZERO;

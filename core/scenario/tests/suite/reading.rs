@@ -325,3 +325,16 @@ fn what_stands_in_the_place_of_a_policy_is_answered_by_what_was_meant() {
         assert!(refused.contains(meant), "{written}: {refused}");
     }
 }
+
+#[test]
+fn a_script_brings_the_same_settings_by_overrides_as_by_a_call() {
+    use switchyard_policies::script::{Role, Script};
+    let start = Scenario::parse(&format!("{NODE}policies: {{place: best_fit}}")).unwrap();
+    for role in Role::ALL {
+        let mut called = start.policies.clone();
+        called.set_script(role, Script::new("1"));
+        let overridden = start.with(switchyard_scenario::Policies::script_needs(role).as_slice()).unwrap().policies;
+        assert_eq!(called.binding, overridden.binding, "{role:?}");
+        assert!(role == Role::Place || called.place == overridden.place, "{role:?}");
+    }
+}

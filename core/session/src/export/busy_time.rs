@@ -21,8 +21,12 @@ impl BusyTime {
         *self = Self { total: self.until(at), since: at, io_end: at, runs: self.runs + 1 };
     }
 
-    /// An attempt stops, and does I/O until `io_end`.
-    pub fn stop(&mut self, at: Time, io_end: Time) {
-        *self = Self { total: self.until(at), since: at, io_end, runs: self.runs - 1 };
+    pub fn stop(&mut self, at: Time) {
+        *self = Self { total: self.until(at), since: at, io_end: at, runs: self.runs - 1 };
+    }
+
+    /// The task does I/O until `io_end`, whether it has run before or begins with it.
+    pub fn block(&mut self, at: Time, io_end: Time) {
+        *self = Self { total: self.until(at), since: at, io_end, runs: self.runs };
     }
 }

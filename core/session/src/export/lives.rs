@@ -8,7 +8,7 @@ use switchyard_base::policy::Family;
 use switchyard_policies::balance::Balance;
 use switchyard_policies::place::Place;
 use switchyard_policies::queue::Queue;
-use switchyard_trace::trace::{Candidate, DecisionReason, Event, EventKind, RequeueReason, Rule, Verdict};
+use switchyard_trace::trace::{Candidate, DecisionReason, Event, EventKind, RequeueReason, Rule};
 use switchyard_world::world::World;
 
 /// What became of a task.
@@ -96,7 +96,7 @@ impl Lives {
                 self.open.insert(task, Box::new(life));
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.open.values_mut().for_each(|life| life.stop(|run| run.0 == node, event.at, event.at));
+                self.open.values_mut().for_each(|life| life.stop(|run| run.0 == node, event.at));
             }
             EventKind::TaskCompleted { task, late, .. } => self.end(task, event.at, "completed", late),
             EventKind::TaskRejected { task, .. } => self.end(task, event.at, "rejected", false),
@@ -144,7 +144,7 @@ impl Life {
         let at = event.at;
         match event.kind {
             EventKind::TaskAssigned { node, attempt: number, why, .. } => {
-                let score = candidates.iter().find(|it| it.verdict == Verdict::Chosen).map(|it| it.score);
+                let score = Candidate::chosen_score(candidates);
                 let next = Attempt { number, node, assigned: at, why, score, started: None, requeued: None };
                 self.earlier.extend(self.last.replace(next));
             }
@@ -158,15 +158,11 @@ impl Life {
                 }
             }
             EventKind::TaskPreempted { node, attempt, .. } | EventKind::TaskFinished { node, attempt, .. } => {
-                self.stop(|run| run == (node, attempt), at, at);
+                self.stop(|run| run == (node, attempt), at);
             }
             EventKind::TaskBlocked { node, attempt, until, .. } => {
-                // A task may begin with I/O.
-                if self.running.is_empty() {
-                    self.busy.start(at);
-                    self.busy.stop(at, until);
-                }
-                self.stop(|run| run == (node, attempt), at, until);
+                self.stop(|run| run == (node, attempt), at);
+                self.busy.block(at, until);
             }
             EventKind::TaskUnblocked { .. } => self.ran = self.busy.until(at),
             EventKind::TaskRequeued { reason, .. } => {
@@ -178,9 +174,9 @@ impl Life {
         }
     }
 
-    fn stop(&mut self, which: impl Fn((NodeId, u32)) -> bool, at: Time, io_end: Time) {
+    fn stop(&mut self, which: impl Fn((NodeId, u32)) -> bool, at: Time) {
         for _ in self.running.extract_if(.., |run| which(*run)) {
-            self.busy.stop(at, io_end);
+            self.busy.stop(at);
             self.ran = self.busy.until(at);
         }
     }

@@ -87,17 +87,17 @@ impl Table {
         self.rows.get_mut(task.index())
     }
 
-    fn stop(&mut self, run @ (_, task, _): (NodeId, TaskId, u32), at: Time, io_end: Time) {
+    fn stop(&mut self, run @ (_, task, _): (NodeId, TaskId, u32), at: Time) {
         if self.running.remove(&run)
             && let Some(row) = self.row(task).filter(|row| row.completed.is_none())
         {
-            row.busy.stop(at, io_end);
+            row.busy.stop(at);
         }
     }
 
     fn stop_all(&mut self, node: NodeId, at: Time) {
         while let Some(&run) = self.running.range((node, TaskId(0), 0)..).next().filter(|run| run.0 == node) {
-            self.stop(run, at, at);
+            self.stop(run, at);
         }
     }
 }
@@ -122,16 +122,13 @@ impl Sink for Table {
                 }
             }
             EventKind::TaskPreempted { task, node, attempt, .. } | EventKind::TaskFinished { task, node, attempt } => {
-                self.stop((node, task, attempt), at, at);
+                self.stop((node, task, attempt), at);
             }
             EventKind::TaskBlocked { task, node, attempt, until, .. } => {
-                // A task may begin with I/O.
-                if self.running.insert((node, task, attempt))
-                    && let Some(row) = self.row(task).filter(|row| row.completed.is_none())
-                {
-                    row.busy.start(at);
+                self.stop((node, task, attempt), at);
+                if let Some(row) = self.row(task).filter(|row| row.completed.is_none()) {
+                    row.busy.block(at, until);
                 }
-                self.stop((node, task, attempt), at, until);
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => self.stop_all(node, at),
             EventKind::TaskCompleted { task, node, late, .. } => {

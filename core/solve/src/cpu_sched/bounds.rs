@@ -5,7 +5,7 @@ use super::timeshare::taken;
 use crate::Problem;
 use crate::json_input::JsonInput;
 use switchyard_base::clock::{Duration, LONGEST};
-use switchyard_policies::queue::QueuePolicy;
+use switchyard_policies::queue::{LevelDiscipline, QueuePolicy};
 
 /// The most jobs of a discipline that looks at all that wait for every decision.
 const SEARCHED_JOBS_MAX: usize = 5_000;
@@ -66,7 +66,8 @@ pub(super) fn check_bounds(
 fn searches(policy: &QueuePolicy) -> bool {
     match policy.key() {
         "priority" => !policy.values().duration(1).is_zero(),
-        "mlfq" => !policy.values().integers(8).is_empty(),
+        "mlfq" => (0..policy.values().integer(0) as usize)
+            .any(|level| LevelDiscipline::of(level, &policy.values().0) == LevelDiscipline::Sjf),
         "hrrn" | "lottery" | "processor_sharing" => true,
         _ => false,
     }

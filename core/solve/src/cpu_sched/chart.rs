@@ -8,7 +8,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::order::Sort as _;
 use switchyard_policies::queue::level_of;
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink, Verdict};
+use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
 
 /// A stretch of running.
 #[derive(Clone, Copy)]
@@ -64,8 +64,7 @@ impl Chart {
         self.left[task.index()] = remaining;
         self.starts.push(task);
         if self.kind == Kind::Levels {
-            let chosen = candidates.iter().find(|candidate| candidate.verdict == Verdict::Chosen);
-            self.level[task.index()] = chosen.map_or(0, |chosen| level_of(chosen.score));
+            self.level[task.index()] = Candidate::chosen_score(candidates).map_or(0, level_of);
         }
         if self.kind != Kind::Plain {
             self.running.push((task, at));

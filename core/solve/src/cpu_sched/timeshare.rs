@@ -2,7 +2,7 @@
 //! reported of a lottery.
 
 use super::chart::Chart;
-use super::{Job, above_zero, number, one_or_many, ticks};
+use super::{Job, above_zero, number, one_or_many, ticks, with_params};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::{JsonInput, short};
@@ -67,13 +67,15 @@ fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem>
     let allotment = slices.iter().enumerate().map(|(place, given)| Ok(given.as_whole(least(place), 65_535)?.max(1)));
     let boost = either(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |given| ticks(&given))?;
     let flag = |name, plain| either(params, name, plain)?.map_or(Ok(false), |given| given.as_flag()).map(Value::Flag);
-    Ok(policy
-        .with("num_queues", Value::Integer(levels))
-        .with("quantum", Value::Durations(quanta))
-        .with("allotment", Value::Integers(allotment.collect::<Result<_, Problem>>()?))
-        .with("boost", Value::Duration(boost))
-        .with("stay", flag("io_resets_allotment", "stay")?)
-        .with("iobump", flag("io_return_to_front", "iobump")?))
+    let known = vec![
+        ("num_queues", Value::Integer(levels)),
+        ("quantum", Value::Durations(quanta)),
+        ("allotment", Value::Integers(allotment.collect::<Result<_, Problem>>()?)),
+        ("boost", Value::Duration(boost)),
+        ("stay", flag("io_resets_allotment", "stay")?),
+        ("iobump", flag("io_return_to_front", "iobump")?),
+    ];
+    with_params(policy, known, params)
 }
 
 /// One entry for all levels, or as many as there are.

@@ -101,7 +101,7 @@ impl Snippet<'_> {
     }
 
     fn frame(&self) -> String {
-        let height = self.height.unwrap_or_else(|| self.wanted.height(720.0, None)).to_string();
+        let height = self.height.unwrap_or_else(|| self.wanted.height(720.0, None, None)).to_string();
         let address = self.address();
         let attributes = [
             ("src", &*address),

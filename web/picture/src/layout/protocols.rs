@@ -252,7 +252,7 @@ pub fn conditions(run: &Frame, lang: Lang) -> String {
     said.extend(probed.map(|compare| lang.fill(Text::ProbeSaid, &[&length(compare.probe), &length(compare.timeout)])));
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
     for (control, name) in scenario.compared().iter().zip(names(&run.protocols, lang)) {
-        for (param, value) in control.entry().params.iter().zip(&control.values().0) {
+        for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };
             let time = format!("{} {}", param_name(lang, control.key(), param), length(*time));
             match times.iter_mut().find(|(known, _)| *known == time) {

@@ -84,12 +84,13 @@ impl Player {
     /// # Errors
     /// As for [`Player::load`].
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
-        config.check().map_err(|problem| problem.to_string())?;
-        let known = [self.baseline.take(), self.ahead.take()].into_iter().flatten();
+        let (computed, is_varied) = ([self.baseline.take(), self.ahead.take()], config != origin);
+        if let Err(problem) = self.load(config) {
+            [self.baseline, self.ahead] = computed;
+            return Err(problem);
+        }
         let is_origin = |frame: Frame| *frame.session().config() == origin;
-        let known = { known }.find(|run| run.frame().is_some_and(is_origin));
-        let is_varied = config != origin;
-        self.load(config)?;
+        let known = computed.into_iter().flatten().find(|run| run.frame().is_some_and(is_origin));
         match (known, is_varied) {
             (Some(known), true) => self.baseline = Some(known),
             (Some(known), false) => self.ahead = Some(Lookahead { run: self.run, ..known }),

@@ -17,7 +17,14 @@ use crate::parts::GAP;
 use model::Model;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
-pub const PICTURE: Picture = Picture { draw, main, caption: words::caption, describe: words::describe, knob: knob::of };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_TALL,
+    caption: words::caption,
+    describe: words::describe,
+    knob: knob::of,
+};
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();

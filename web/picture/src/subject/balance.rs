@@ -19,8 +19,14 @@ use crate::parts::{GAP, card};
 use recent::Recent;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
-pub const PICTURE: Picture =
-    Picture { draw, main, caption: words::caption, describe: words::describe, knob: knob::knob };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_TALL,
+    caption: words::caption,
+    describe: words::describe,
+    knob: knob::knob,
+};
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let (area, recent) = (canvas.area, Recent::of(canvas.frame));

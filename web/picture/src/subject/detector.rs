@@ -23,7 +23,8 @@ use switchyard::view::AvailabilityFigures;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 use watch::{Method, Watch};
 
-pub const PICTURE: Picture = Picture { draw, main, caption: words::caption, describe: words::describe, knob };
+pub const PICTURE: Picture =
+    Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
 
 /// The telling parameter of each detector, with its usual values; lengths of time are seconds.
 const KEY_PARAMS: [(&str, &str, &[f64]); 5] = [

@@ -17,8 +17,14 @@ use crate::parts::GAP;
 use model::{Model, Shape};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
-pub const PICTURE: Picture =
-    Picture { draw, main, caption: words::caption, describe: words::describe, knob: knob::knob };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_TALL,
+    caption: words::caption,
+    describe: words::describe,
+    knob: knob::knob,
+};
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let (model, area) = (Model::of(canvas.frame, canvas.lang), canvas.area);

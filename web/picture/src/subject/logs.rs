@@ -15,8 +15,14 @@ use crate::text::{Lang, Text};
 use switchyard::consensus::{AnyParams, ControlPolicy, Plan};
 use switchyard::scenario::{Checksums, Input, Scenario};
 
-pub const PICTURE: Picture =
-    Picture { draw: table::draw, main: table::draw, caption: words::caption, describe: words::describe, knob };
+pub const PICTURE: Picture = Picture {
+    draw: table::draw,
+    main: table::draw,
+    main_height: super::MAIN_TALL,
+    caption: words::caption,
+    describe: words::describe,
+    knob,
+};
 
 /// The fault of a disk; or, of logs that are given, a rule of their repair; or how often snapshots are taken.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {

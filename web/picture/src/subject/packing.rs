@@ -18,7 +18,14 @@ use crate::parts::GAP;
 use model::{Model, Topic};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
-pub const PICTURE: Picture = Picture { draw, main, caption: words::caption, describe: words::describe, knob: knob::of };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_TALL,
+    caption: words::caption,
+    describe: words::describe,
+    knob: knob::of,
+};
 
 /// The least height in which both the bins and the schedule can be read.
 const TALL: f64 = 440.0;

@@ -21,7 +21,8 @@ use switchyard::consensus::{AnyParams, Common, Plan};
 use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::SvgBuilder;
 
-pub const PICTURE: Picture = Picture { draw, main, caption: words::caption, describe: words::describe, knob };
+pub const PICTURE: Picture =
+    Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
 
 /// When a value was chosen.
 pub fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {

@@ -17,8 +17,14 @@ use crate::parts::GAP;
 use model::Model;
 use switchyard_diagram::svg::SvgBuilder;
 
-pub const PICTURE: Picture =
-    Picture { draw, main, caption: words::caption, describe: words::describe, knob: knob::knob };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_ROW,
+    caption: words::caption,
+    describe: words::describe,
+    knob: knob::knob,
+};
 
 fn draw(pen: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::of(canvas.frame, canvas.lang);

@@ -20,8 +20,14 @@ use crate::text::Text;
 use model::{Model, per_second};
 use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
 
-pub const PICTURE: Picture =
-    Picture { draw, main, caption: words::caption, describe: words::describe, knob: setting::knob };
+pub const PICTURE: Picture = Picture {
+    draw,
+    main,
+    main_height: super::MAIN_ROW,
+    caption: words::caption,
+    describe: words::describe,
+    knob: setting::knob,
+};
 
 /// The height of a pipeline that is drawn alone.
 const MAIN_HEIGHT: f64 = 220.0;

@@ -26,7 +26,8 @@ use std::rc::Rc;
 use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
-pub const PICTURE: Picture = Picture { draw, main, caption: words::caption, describe: words::describe, knob };
+pub const PICTURE: Picture =
+    Picture { draw, main, main_height: super::MAIN_TALL, caption: words::caption, describe: words::describe, knob };
 
 /// `None` where nothing has an owner.
 fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {

@@ -12,6 +12,7 @@ use switchyard::builtin;
 use switchyard::lab::Group;
 use switchyard::scenario::Scenario;
 use switchyard::subject::PictureKind;
+use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, scenario_group};
 use switchyard_places::Place;
 
@@ -56,14 +57,9 @@ impl Related {
             let first = self.lessons.with(policy?).next()?;
             most(&of_topic).filter(|_| of_topic(first) == 0).or(Some(first))
         });
-        let file = match PictureKind::of(&scenario) {
-            PictureKind::Autoscale => "autoscaling.html",
-            PictureKind::Job => "graphs.html",
-            PictureKind::Packing => "packing.html",
-            PictureKind::Requests => "retries.html",
-            _ => "",
-        };
-        let lesson = lesson.or_else(|| self.lessons.all().find(|lesson| lesson.file == file));
+        let picture = PictureKind::of(&scenario);
+        let lesson =
+            lesson.or_else(|| Picture::of_subject(picture).and_then(|_| most(&|lesson| lesson.draws(picture))));
         let page = policy.map(|policy| {
             self.link(Place::Reference, &policy.file(), self.lang.pick("Reference: ", "参考："), &policy.name)
         });

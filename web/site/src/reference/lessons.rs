@@ -12,6 +12,7 @@ use mdbook_driver::book::Chapter;
 use switchyard::builtin;
 use switchyard::builtin::shown::Slot as _;
 use switchyard::consensus::Consensus;
+use switchyard::subject::PictureKind;
 use switchyard_picture::text::Lang;
 
 /// A lesson, as far as the reference needs it.
@@ -21,6 +22,8 @@ pub struct Lesson {
     /// The file of its page.
     pub file: String,
     scenarios: Vec<String>,
+    /// The picture of each that is built in.
+    pictures: Vec<PictureKind>,
     /// Whether one of them has control nodes.
     replicated: bool,
     /// Paths, and the values that they are given.
@@ -31,6 +34,11 @@ impl Lesson {
     /// How many of its figures and questions run the built-in scenario with this key.
     pub fn runs(&self, key: &str) -> usize {
         self.scenarios.iter().filter(|scenario| *scenario == key).count()
+    }
+
+    /// How many of them have this picture.
+    pub fn draws(&self, picture: PictureKind) -> usize {
+        self.pictures.iter().filter(|own| **own == picture).count()
     }
 }
 
@@ -89,7 +97,8 @@ fn lesson(chapter: &Chapter) -> Result<Lesson> {
     })?;
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();
     let file = format!("{}.html", stem.to_string_lossy());
-    let control = |key: &String| builtin::scenario(key).is_some_and(|scenario| scenario.control.is_some());
-    let replicated = scenarios.iter().any(control);
-    Ok(Lesson { title: chapter.name.clone(), file, scenarios, replicated, values })
+    let built_in: Vec<_> = scenarios.iter().filter_map(|key| builtin::scenario(key)).collect();
+    let replicated = built_in.iter().any(|scenario| scenario.control.is_some());
+    let pictures = built_in.iter().map(PictureKind::of).collect();
+    Ok(Lesson { title: chapter.name.clone(), file, scenarios, pictures, replicated, values })
 }

@@ -4,8 +4,8 @@
 use crate::browser;
 use crate::inspector::policies::{Chooser, viewed};
 use crate::state::action::{ActionContext, doing};
+use crate::state::exercise::Task;
 use crate::state::{Command, Scene, Selected, when};
-use switchyard::exercise::Exercise;
 use switchyard::scenario::{All, Input};
 use switchyard::subject::PictureKind;
 use switchyard::trace::PolicyFamily;
@@ -43,7 +43,10 @@ fn family(name: &str) -> Option<PolicyFamily> {
 }
 
 /// What may be done, and how much of it is left.
-pub fn deeds(scene: &Scene, exercise: &Exercise, done: usize) -> Html {
+pub fn deeds(scene: &Scene, task: &Task) -> Html {
+    let (exercise, done) = (task.assignment.exercise(), task.inputs.len());
+    let has_begun = done > 0 || scene.frame.view.now > task.assignment.file().at;
+    let starts_over = has_begun && task.starts_over_for_policy(scene.frame.at_end());
     let left = exercise.inputs_max.saturating_sub(done);
     let node = match selected(scene) {
         Selected::Worker(id) => scene.frame.worker(id).map(|worker| worker.name.clone()),
@@ -66,7 +69,7 @@ pub fn deeds(scene: &Scene, exercise: &Exercise, done: usize) -> Html {
     });
     html! {
         <div class="deeds">
-            { for may.filter_map(family).map(|of| html! { <Rule key={format!("{of:?}")} scene={scene.clone()} {of} over={left == 0} /> }) }
+            { for may.filter_map(family).map(|of| html! { <Rule key={format!("{of:?}")} scene={scene.clone()} {of} {starts_over} /> }) }
             <div class="verbs">if wants_node { { nodes(scene) } }{ for buttons }</div>
             if wants_node || exercise.inputs_max > 1 {
                 <h3>{ scene.fill(Text::TaskLeft, &[&left.to_string(), &exercise.inputs_max.to_string()]) }</h3>
@@ -135,8 +138,8 @@ struct Rule {
 struct Props {
     scene: Scene,
     of: PolicyFamily,
-    /// No action is left, so it begins the exercise again.
-    over: bool,
+    /// Whether applying it begins the exercise again.
+    starts_over: bool,
 }
 
 impl Component for Rule {
@@ -145,9 +148,7 @@ impl Component for Rule {
 
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().scene.frame.session();
-        let queue = &session.scenario().policies.queue;
-        let params = queue.entry().params.iter().zip(&queue.values().0);
-        let set = params.filter(|(param, value)| **value != param.kind.default());
+        let set = session.scenario().policies.queue.params().filter(|(param, value)| !param.is_default(value));
         Self { chosen: None, pinned: set.map(|(param, _)| param.key).collect() }
     }
 
@@ -157,7 +158,7 @@ impl Component for Rule {
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let Props { scene, of, over } = cx.props();
+        let Props { scene, of, starts_over } = cx.props();
         let view = &scene.frame.view;
         let in_force = match of {
             PolicyFamily::Queue => &view.queue_policy,
@@ -165,13 +166,14 @@ impl Component for Rule {
             _ => &view.place_policy,
         };
         let policy = self.chosen.as_ref().map_or(in_force, |(view, _)| view).clone();
-        let wished = self.chosen.as_ref().filter(|(view, _)| *over || view != in_force).map(|(_, input)| input.clone());
+        let wished =
+            self.chosen.as_ref().filter(|(view, _)| *starts_over || view != in_force).map(|(_, input)| input.clone());
         let disabled = wished.is_none();
         let onclick = wished.map_or_else(Callback::noop, |input| scene.on(Command::TryPolicy(input)));
         html! {
             <div class="rule">
                 <Chooser of={*of} {policy} lang={scene.ui.lang} prefix="task-" picked=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />
-                <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.translate(if *over { Text::TaskApplyAgain } else { Text::TaskApply }) }</button>
+                <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.translate(if *starts_over { Text::TaskApplyAgain } else { Text::TaskApply }) }</button>
             </div>
         }
     }

@@ -331,7 +331,7 @@ impl World {
 }
 
 fn policy_view<F: Family>(policy: &Policy<F>) -> PolicyView {
-    let params = policy.entry().params.iter().zip(&policy.values().0);
+    let params = policy.params();
     PolicyView { key: policy.key(), params: params.map(|(param, value)| (param.key, value.clone())).collect() }
 }
 

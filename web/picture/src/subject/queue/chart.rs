@@ -28,14 +28,14 @@ pub fn draw(pen: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (title, rows) = score::rows(model);
     let slots = model.few.map_or(rows.len(), |few| few.count).max(1);
     let spare = inner.height - AXIS - ROW_MIN * slots as f64;
-    let has_rows = spare >= (ROW_MIN * model.levels() as f64).max(20.0);
+    let has_rows = spare >= (ROW_MIN * model.levels as f64).max(20.0);
     // A feedback queue has a row for each level, so that sinking and boosts leave a trace.
-    let wanted = (0.16 * inner.height).clamp(20.0, 46.0).max(18.0 * model.levels() as f64);
+    let wanted = (0.16 * inner.height).clamp(20.0, 46.0).max(18.0 * model.levels as f64);
     let high = if has_rows { spare.min(wanted) } else { inner.height - AXIS + 4.0 };
     let names = rows
         .iter()
         .map(|row| width(heading(), &row.name) + 10.0)
-        .fold(if model.levels() > 1 { 52.0 } else { 38.0 }, f64::max)
+        .fold(if model.levels > 1 { 52.0 } else { 38.0 }, f64::max)
         .min(0.28 * inner.width);
     let texts = rows.iter().map(|row| width(small(), &row.text) + 16.0).fold(56.0, f64::max).min(0.33 * inner.width);
     let side = if !has_rows {
@@ -145,7 +145,7 @@ fn window(model: &Model, wide: f64) -> (Time, Time) {
 fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale) {
     let (strip, past, mut bars) = (scale.area, &model.past, Bars::default());
     let runs = || past.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
-    let levels = Some(model.levels()).filter(|levels| *levels > 1 && strip.height >= ROW_MIN * *levels as f64);
+    let levels = Some(model.levels).filter(|levels| *levels > 1 && strip.height >= ROW_MIN * *levels as f64);
     let lane = |bar: &Span| levels.map_or(bar.lane.into(), |levels| model.level_of(bar).min(levels - 1));
     let lanes = levels.unwrap_or_else(|| runs().map(|bar| lane(bar) + 1).max().unwrap_or(1).min(8));
     for level in 0..levels.unwrap_or(0) {
@@ -154,8 +154,8 @@ fn processor(pen: &mut SvgBuilder, model: &Model, scale: Scale) {
     }
     pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, not_yet().opacity(0.5));
     let mut times = Vec::new();
-    for bar in runs().filter(|bar| lane(bar) < lanes) {
-        let Some(area) = past.area(scale, bar, strip.cell(lane(bar), [1, lanes], 1.0)) else { continue };
+    for (bar, lane) in runs().map(|bar| (bar, lane(bar))).filter(|(_, lane)| *lane < lanes) {
+        let Some(area) = past.area(scale, bar, strip.cell(lane, [1, lanes], 1.0)) else { continue };
         bars.add(pen, area, Style::fill(model.colour(bar.task, bar.class)));
         caption_bar(pen, area, Colour::OnClass, &[model.detail(bar.task).map_or("", |detail| &detail.task.name)]);
         times.extend([bar.start].into_iter().chain(bar.end).filter(|at| *at >= scale.span.0));

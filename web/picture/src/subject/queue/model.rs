@@ -8,7 +8,7 @@ use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ClassId, NodeId, TaskId};
 use switchyard::order::{sort_by_key, unsigned};
 use switchyard::policy::Value;
-use switchyard::trace::Verdict;
+use switchyard::trace::Candidate;
 use switchyard::view::{QueueView, Span, TaskDetail, TaskView};
 use switchyard_diagram::svg::Colour;
 
@@ -39,6 +39,8 @@ pub struct Model<'a> {
     pub tasks: Vec<TaskDetail>,
     pub past: Past,
     pub has_io: bool,
+    /// The levels of a feedback queue on one processor whose history has a row each; 1 for any other.
+    pub levels: usize,
 }
 
 /// The tasks of a scenario that lists few.
@@ -75,27 +77,22 @@ impl<'a> Model<'a> {
             || sources.iter().any(|it| it.io.is_some() || it.tasks.iter().take(FEW).any(|task| task.io.is_some()));
         let past = Past::of(frame, 1, if few.is_some() { 1_500 } else { 250 });
         let length = queues().map(|queue| queue.length).sum();
-        Self { frame, lang, order, waiting, length, running, blocked, few, tasks, past, has_io }
+        let is_alone = frame.worker(NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
+        let levels = match param(&view.queue_policy, "num_queues") {
+            Some(Value::Integer(count)) if is_alone => (*count as usize).min(4),
+            _ => 1,
+        };
+        Self { frame, lang, order, waiting, length, running, blocked, few, tasks, past, has_io, levels }
     }
 
     pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
         Colour::class(if self.few.is_some() { task.0 as u16 } else { class.0 })
     }
 
-    /// The levels of a feedback queue on one processor whose history has a row each; 1 for any other.
-    pub fn levels(&self) -> usize {
-        let is_alone = self.frame.worker(NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
-        match param(&self.frame.view.queue_policy, "num_queues") {
-            Some(Value::Integer(count)) if is_alone => (*count as usize).min(4),
-            _ => 1,
-        }
-    }
-
     /// The level on which a run began, as its decision tells.
     pub fn level_of(&self, bar: &Span) -> usize {
-        let session = self.frame.session();
-        let chosen = session.trace().candidates(bar.started).find(|it| it.verdict == Verdict::Chosen);
-        chosen.map_or(0, |chosen| self.order.level(chosen.score))
+        let key = Candidate::chosen_score(self.frame.session().trace().candidates(bar.started));
+        key.map_or(0, |key| self.order.level(key))
     }
 
     /// The device of a task's present I/O, and whether the task still waits for it.

@@ -16,24 +16,24 @@ pub struct Order {
     /// The name of the key.
     pub name: Text,
     pub measure: Measure,
+    /// Whether a key is the negative of the number that the scenario gives.
+    is_negated: bool,
 }
 
 impl Order {
     pub fn of(view: &View) -> Self {
         let key = view.queue_policy.key;
         let measure = Queue::entry_of(key).map_or(Measure::Time, |entry| entry.measure);
+        let is_set = |flag| param(&view.queue_policy, flag) == Some(&Value::Flag(true));
+        let is_negated = is_set("larger_first");
         let (rule, name) = match (key, measure) {
             (script::KEY, _) => (Text::ScriptOrder, Text::ScriptKey),
             ("edf", _) => (Text::QueueByDeadline, Text::QueueKeyDeadline),
             ("rate_monotonic", _) => (Text::QueueByPeriod, Text::QueueKeyPeriod),
             ("round_robin", _) => (Text::QueueByTurn, Text::QueueKeyJoined),
             ("processor_sharing", _) => (Text::QueueBySharing, Text::QueueKeyArrived),
-            _ if param(&view.queue_policy, "next_burst") == Some(&Value::Flag(true)) => {
-                (Text::QueueByBurst, Text::PracticeNextBurst)
-            }
-            ("priority", _) if param(&view.queue_policy, "larger_first") == Some(&Value::Flag(true)) => {
-                (Text::JobsLargerFirst, Text::MeasurePriority)
-            }
+            _ if is_set("next_burst") => (Text::QueueByBurst, Text::PracticeNextBurst),
+            _ if is_negated => (Text::JobsLargerFirst, Text::MeasurePriority),
             ("srtf", _) => (Text::QueueByRemaining, Text::QueueKeyRemaining),
             (_, Measure::Duration) if view.predict_policy.key != "exact" => {
                 (Text::QueueByEstimate, Text::QueueKeyEstimate)
@@ -52,7 +52,7 @@ impl Order {
             (_, Measure::Time) => (Text::QueueByArrival, Text::QueueKeyArrived),
             _ => (Text::QueueByScore, Text::MeasureRatio),
         };
-        Self { rule, name, measure }
+        Self { rule, name, measure, is_negated }
     }
 
     /// True where the key is a place in a line, which a task gives up when it runs.
@@ -65,7 +65,7 @@ impl Order {
         let size = Duration(key.unsigned_abs());
         match self.measure {
             _ if self.name == Text::ScriptKey => script_number(key),
-            _ if self.rule == Text::JobsLargerFirst => key.saturating_neg().to_string(),
+            _ if self.is_negated => key.saturating_neg().to_string(),
             Measure::Level => time(Duration(task.since.0)),
             _ if size.0 >= LONGEST => "∞".to_owned(),
             Measure::Laxity if key < 0 => format!("−{}", time(size)),

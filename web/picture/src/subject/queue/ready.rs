@@ -9,6 +9,7 @@ use crate::subject::lanes::{shortened, time};
 use crate::text::Text;
 use switchyard::clock::Duration;
 use switchyard::policy::{Measure, Value};
+use switchyard::queue::LevelDiscipline;
 use switchyard::view::{Health, Outcome, TaskPhase, TaskView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
@@ -103,15 +104,12 @@ fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
         let slice = slice_of_level(policy, level).map(|slice| canvas.fill(Text::QueueSlice, &[&time(slice)]));
         let entries = model.waiting.iter().filter(|it| model.order.level(it.key).min(count - 1) == level).collect();
         let hidden = if is_last { model.length - model.waiting.len() } else { 0 };
-        let lists = |key| matches!(param(policy, key), Some(Value::Integers(all)) if all.contains(&(level as i64 + 1)));
-        let own = [("sjf_levels", "SJF"), ("fcfs_levels", "FCFS")].into_iter().find(|(key, _)| lists(key));
-        Lane {
-            title,
-            note: own.map(|(_, name)| name.to_owned()).or(slice).unwrap_or_default(),
-            entries,
-            hidden,
-            is_io: false,
-        }
+        let note = match LevelDiscipline::of(level, policy.params.iter().map(|(_, value)| value)) {
+            LevelDiscipline::RoundRobin => slice.unwrap_or_default(),
+            LevelDiscipline::Fcfs => "FCFS".to_owned(),
+            LevelDiscipline::Sjf => "SJF".to_owned(),
+        };
+        Lane { title, note, entries, hidden, is_io: false }
     };
     let io = || {
         let (title, note) = ("I/O".to_owned(), canvas.translate(Text::QueueNotReady).to_owned());

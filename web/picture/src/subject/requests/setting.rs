@@ -58,7 +58,7 @@ fn telling<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob
 
 /// A knob for a parameter of the policy at a path below `policies`.
 pub fn parameter<F: Family>(lang: Lang, path: &str, policy: &Policy<F>, key: &str, usual: &[f64]) -> Option<Knob> {
-    let (param, value) = policy.entry().params.iter().zip(&policy.values().0).find(|(param, _)| param.key == key)?;
+    let (param, value) = policy.params().find(|(param, _)| param.key == key)?;
     let names = [policy_name::<F>(lang, policy.entry()), &param_name(lang, policy.key(), param)];
     numeric(&lang.fill(Text::RequestsBecause, &names), &format!("policies.{path}.{}.{key}", policy.key()), value, usual)
 }
